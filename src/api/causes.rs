@@ -30,11 +30,10 @@ extern "C" {
 
 #[wasm_bindgen]
 impl Simulation {
-    /// Returns the chain of events that caused a topic in the current state, by default the most important topic.
-    /// Returns `null` if there is none.
+    /// Returns the chain of events that explains a topic, such as `"leader"` for the last election. The default is the
+    /// most important topic of the current state. Returns `null` if there is nothing to explain.
     ///
-    /// # Errors
-    /// A `RaftwerkError` if there is no such topic.
+    /// Throws a `RaftwerkError` if `about` is not the name of a topic.
     pub fn causes(&self, about: Option<TopicValue>) -> Result<CausesValue, JsValue> {
         let topic_name = about.map(|about| from_js::<String>("about", &about)).transpose()?;
         let unknown_topic_error =
@@ -43,11 +42,10 @@ impl Simulation {
         to_js(&crate::reports::stable_causes(&self.session, topic))
     }
 
-    /// Lists the possible outcomes of the current or next election. The counts come from `runs` continuations, 1,000 by
-    /// default.
+    /// Lists the ways in which the current or next election can end. To estimate how likely each is, it continues the
+    /// run `runs` times with different random numbers: 1,000 times by default, or 0 for no estimate.
     ///
-    /// # Errors
-    /// A `RaftwerkError` for more than 10,000 runs.
+    /// Throws a `RaftwerkError` unless `runs` is an integer from 0 to 10,000.
     pub fn outcomes(&self, runs: Option<f64>) -> Result<OutcomesValue, JsValue> {
         let run_count: u32 = runs.map_or(Ok(crate::outcome::RUNS), |runs| from_js("runs", &runs.into()))?;
         if run_count > RUNS_MAX {
@@ -68,10 +66,10 @@ struct NodeState {
     role: Option<Role>,
 }
 
-/// Searches for a history of Raft that leads to a state.
+/// Searches for a Raft run that leaves the nodes with the given logs and, if you specify them, the given terms, votes,
+/// commit indexes and roles. The result's `code` says whether it found one.
 ///
-/// # Errors
-/// A `RaftwerkError` that names the field.
+/// Throws a `RaftwerkError` if a field is missing, unknown or of the wrong type, or unless there are 1 to 25 nodes.
 #[wasm_bindgen]
 pub fn history(nodes: NodeStatesValue) -> Result<HistoryValue, JsValue> {
     let nodes: Vec<NodeState> = from_js("nodes", &nodes)?;

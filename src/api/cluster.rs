@@ -187,9 +187,6 @@ impl Simulation {
     }
 
     /// Returns the current state of the cluster.
-    ///
-    /// # Errors
-    /// None.
     pub fn state(&self) -> Result<StateValue, JsValue> {
         let sim = self.session.sim();
         let first_index = wording::words(&self.session).first;
@@ -208,10 +205,11 @@ impl Simulation {
         })
     }
 
-    /// Returns the messages that a node would send if it received a hypothetical request. The simulation is unchanged.
+    /// Returns the messages that node `of` would send if it received a request that you make up. The simulation is
+    /// unchanged.
     ///
-    /// # Errors
-    /// A `RaftwerkError` that names the field.
+    /// Throws a `RaftwerkError` if the request is invalid, if a node does not exist, or if the protocol has no such
+    /// request.
     #[wasm_bindgen(js_name = wouldAnswer)]
     pub fn would_answer(&self, of: u32, message: HeardValue) -> Result<MessagesValue, JsValue> {
         let sim = self.session.sim();
@@ -238,10 +236,10 @@ impl Simulation {
         to_js(&responses.collect::<Vec<_>>())
     }
 
-    /// Lists up to 10,000 entries of a node's log, starting at the Raft index or KRaft offset `from`.
+    /// Lists up to 10,000 entries of the log of node `of`, from the Raft index or KRaft offset `from` or, by default,
+    /// from the start of the log.
     ///
-    /// # Errors
-    /// A `RaftwerkError` that names the field.
+    /// Throws a `RaftwerkError` if the node does not exist, or if `from` is not a non-negative integer.
     pub fn entries(&self, of: u32, from: Option<Whole>) -> Result<EntriesValue, JsValue> {
         let id = replica_id("of", of, self.session.sim().replicas())?;
         let first_index = wording::words(&self.session).first;
@@ -258,31 +256,30 @@ impl Simulation {
         to_js(&(start_offset..).map_while(entry).take(LIST_MAX).collect::<Vec<_>>())
     }
 
-    /// Delivers all messages in flight, or those that match a sender or receiver. Returns the number delivered.
+    /// Delivers the messages that are now in flight, without advancing time. Give `from` or `to` to deliver only those
+    /// of one sender or receiver. Returns the number delivered.
     ///
-    /// # Errors
-    /// A `RaftwerkError` that names the field.
+    /// Throws a `RaftwerkError` if `ends` is invalid, or if the run has no room for more actions.
     #[wasm_bindgen(js_name = deliverAll)]
     pub fn deliver_all(&mut self, ends: Option<EndsValue>) -> Result<u32, JsValue> {
         let ends: Ends = ends.map_or_else(|| Ok(Ends::default()), |ends| from_js("ends", &ends))?;
         self.session.transaction(|session| deliver(session, &ends))
     }
 
-    /// Delivers messages until none is in flight, without advancing time. Returns the number delivered. KRaft nodes that
-    /// find no leader never stop fetching, so it then ends once only those routine messages are left.
+    /// Delivers messages, including the responses that they cause, until none is in flight. No time passes. KRaft nodes
+    /// that find no leader never stop fetching, so the call then returns once only those routine messages are left.
+    /// Returns the number delivered.
     ///
-    /// # Errors
-    /// A `RaftwerkError` if the exchange never ends for another reason.
+    /// Throws a `RaftwerkError` if the exchange of messages never ends for another reason.
     pub fn settle(&mut self) -> Result<u32, JsValue> {
         // Some routine exchanges do end after many waves, so the shorter rule is only the second choice.
         let result = self.session.transaction(|session| deliver_waves(session, /* ends_in_routine */ false));
         result.or_else(|_| self.session.transaction(|session| deliver_waves(session, /* ends_in_routine */ true)))
     }
 
-    /// Blocks all links between nodes except the given ones, which are restored. Each link is a sender and a receiver.
+    /// Opens the listed network links, each given as `[sender, receiver]`, and blocks all other links between nodes.
     ///
-    /// # Errors
-    /// A `RaftwerkError` that names the field.
+    /// Throws a `RaftwerkError` if the list is invalid, for example if it names a node that does not exist.
     #[wasm_bindgen(js_name = onlyLinks)]
     pub fn only_links(&mut self, links: LinksValue) -> Result<(), JsValue> {
         let links: Vec<(u32, u32)> = from_js("links", &links)?;

@@ -7,15 +7,16 @@ use crate::raft::Family;
 use crate::scenario::{Run, run_from_wire, v1};
 use wasm_bindgen::prelude::*;
 
-/// An experiment in progress. Use `experiment` instead.
+/// The internal state of a call to `experiment`. Use `experiment` instead.
 #[wasm_bindgen]
 #[derive(Debug)]
 pub struct Experimenter(Report);
 
 #[wasm_bindgen]
 impl Experimenter {
-    /// # Errors
-    /// A `RaftwerkError` that names the field.
+    /// Prepares an experiment, without running any trials.
+    ///
+    /// Throws a `RaftwerkError` if the design or the scenario is invalid.
     #[wasm_bindgen(constructor)]
     pub fn new(design: &JsValue, scenario: &JsValue) -> Result<Self, JsValue> {
         let design: Design = from_js("options", design)?;
@@ -32,17 +33,18 @@ impl Experimenter {
 
     /// Runs trials for about `events` events, and returns whether all trials are complete.
     ///
-    /// # Errors
-    /// A `RaftwerkError` if the limit on events is exceeded.
+    /// Throws a `RaftwerkError` if the experiment exceeds its limit of 200 million events.
     pub fn go(&mut self, events: u32) -> Result<bool, JsValue> {
         self.0.advance(events.into()).map_err(|error| input_error(&error))
     }
 
+    /// The number of trials that have finished.
     #[must_use]
     pub fn played(&self) -> usize {
         self.0.trials().len()
     }
 
+    /// The total number of trials, over all settings.
     #[must_use]
     pub fn total(&self) -> usize {
         self.0.study().total_trials()
@@ -54,15 +56,15 @@ impl Experimenter {
         self.0.to_json().to_string()
     }
 
+    /// The results as CSV, with one line per trial.
     #[must_use]
     pub fn csv(&self) -> String {
         self.0.to_csv()
     }
 
-    /// One trial as a run. Settings and trials count from 0.
+    /// Returns one trial as a simulation. `setting` and `trial` both count from 0.
     ///
-    /// # Errors
-    /// A `RaftwerkError` if there is no such trial.
+    /// Throws a `RaftwerkError` if there is no such trial.
     pub fn open(&self, setting: usize, trial: u32) -> Result<Simulation, JsValue> {
         Simulation::from_run(self.0.study().trial_run(setting, trial).map_err(|error| input_error(&error))?)
     }

@@ -35,15 +35,16 @@ fn validate_condition(condition: Option<Condition>, node_count: u8) -> Result<()
     if node_exists { Ok(()) } else { Err(error(Code::NoSuch.name(), "condition", "there is no such node")) }
 }
 
-/// Searches for a run that violates a safety property, or in which a condition holds.
+/// The internal state of a call to `hunt`, which searches for a violation or a condition. Use `hunt` instead.
 #[wasm_bindgen]
 #[derive(Debug)]
 pub struct Hunter(RandomSearch);
 
 #[wasm_bindgen]
 impl Hunter {
-    /// # Errors
-    /// A `RaftwerkError` that names the field.
+    /// Prepares a search, without running any events.
+    ///
+    /// Throws a `RaftwerkError` if an option is invalid.
     #[wasm_bindgen(constructor)]
     pub fn new(wanted: WantedValue) -> Result<Self, JsValue> {
         let Wanted { scenario, protocol, off: rule_change, condition, seed } = from_js("options", &wanted)?;
@@ -71,9 +72,6 @@ impl Hunter {
     }
 
     /// Continues the search for about `events` events, and returns the run if one is found.
-    ///
-    /// # Errors
-    /// None.
     pub fn go(&mut self, events: u32) -> Result<Option<Simulation>, JsValue> {
         self.0.search(events.into()).as_ref().map(simulation).transpose()
     }
@@ -91,16 +89,17 @@ impl Hunter {
     }
 }
 
-/// Shrinks a run while preserving its violation or condition.
+/// The internal state of a call to `shrink`, which shortens a run. Use `shrink` instead.
 #[wasm_bindgen]
 #[derive(Debug)]
 pub struct Shrinker(RunShrinker);
 
 #[wasm_bindgen]
 impl Shrinker {
-    /// # Errors
-    /// A `RaftwerkError` if the condition does not hold at the run's position or, without a condition, if no safety
-    /// property is violated.
+    /// Prepares to shrink a copy of `run`.
+    ///
+    /// Throws a `RaftwerkError` if the condition does not hold at the run's position or, without a condition, if no
+    /// safety property has been violated.
     #[wasm_bindgen(constructor)]
     pub fn new(run: &Simulation, condition: Option<ConditionValue>) -> Result<Self, JsValue> {
         let condition: Option<Condition> =
@@ -128,10 +127,7 @@ impl Shrinker {
         self.0.smallest().run.commands.len()
     }
 
-    /// The smallest run so far.
-    ///
-    /// # Errors
-    /// None.
+    /// Returns the smallest run so far.
     pub fn least(&self) -> Result<Simulation, JsValue> {
         simulation(self.0.smallest())
     }
@@ -139,10 +135,8 @@ impl Shrinker {
 
 #[wasm_bindgen]
 impl Simulation {
-    /// Lists the actions so far, each with the outcome that the run would have had without it.
-    ///
-    /// # Errors
-    /// None.
+    /// Shows why each action of a run is needed. Lists the actions up to the current position, each with a description
+    /// of what the state would now be without it.
     pub fn needs(&self) -> Result<NeedsValue, JsValue> {
         let explanations = action_explanations(&self.session).into_iter();
         let explanations =

@@ -25,13 +25,14 @@ pub struct Judgement {
     pub nodes: Vec<String>,
     /// The number of other lines, which were skipped.
     pub others: u32,
-    /// The number of skipped lines that are invalid trace lines. Unless this is 0, the result is incomplete.
+    /// The number of lines that look like Raftwerk's JSON trace format but are invalid, and so were skipped. Unless
+    /// this is 0, the result is incomplete.
     pub rejected: u32,
     /// The first 100 rejected lines, with reasons.
     pub unread: Vec<Unread>,
 }
 
-/// A line, counted from 1. `file` is empty if the input was a string.
+/// A line of a log, counted from 1. `file` is empty unless the input was an array of named files.
 #[derive(Serialize, Tsify)]
 pub struct LogLine {
     pub file: String,
@@ -44,7 +45,7 @@ impl From<Citation> for LogLine {
     }
 }
 
-/// The two lines between which a bound is measured.
+/// The two lines between which a bound on the time without a leader was measured.
 #[derive(Serialize, Tsify)]
 pub struct LogInterval {
     pub from: LogLine,
@@ -57,23 +58,24 @@ impl From<CitedInterval> for LogInterval {
     }
 }
 
-/// A row of the election table. Values that the log does not show are null.
+/// An election found in the logs. A value is `null` if the logs do not show it.
 #[derive(Serialize, Tsify)]
 #[tsify(missing_as_null)]
 pub struct LoggedElection {
     /// An index into `sections`.
     pub section: u32,
     pub term: Option<u32>,
-    /// Null in a last row for a log that ends without a leader.
+    /// The node that was elected. If the log ends without a leader, the last item describes that outage, and its
+    /// `leader` is `null`.
     pub leader: Option<String>,
     pub date: Option<String>,
     pub time: Option<String>,
-    /// A code from `traces.md`.
+    /// Why the election took place, as a stable code. The package's `docs/traces.md` lists the codes.
     pub cause: String,
     pub cause_text: String,
-    /// The time since the first sign of the cause. This is an estimate, not a bound.
+    /// An estimate of the time without a leader, counted from the first sign of the election's cause.
     pub leaderless_ms: Option<f64>,
-    /// The time since the first node gave up on the previous leader.
+    /// Another estimate of that time, counted from the moment when a node first gave up on the previous leader.
     pub since_detection_ms: Option<f64>,
     /// The cluster had no leader for at least this long.
     pub leaderless_min_ms: Option<f64>,
@@ -81,13 +83,15 @@ pub struct LoggedElection {
     pub leaderless_max_ms: Option<f64>,
     pub min_between: Option<LogInterval>,
     pub max_between: Option<LogInterval>,
-    /// Whether elections may be missing between the previous row and this one.
+    /// Whether elections may be missing between the previous item and this one.
     pub may_follow_unlisted: bool,
+    /// The line that shows the new leader.
     pub at: LogLine,
+    /// The first line that shows the cause.
     pub cause_at: Option<LogLine>,
 }
 
-/// A proven violation.
+/// A violation of Raft that the logs prove.
 #[derive(Serialize, Tsify)]
 #[tsify(missing_as_null)]
 pub struct Verdict {
@@ -104,12 +108,12 @@ pub struct Verdict {
     pub evidence: Vec<LogLine>,
     /// A description of each of those lines.
     pub evidence_text: Vec<String>,
-    /// A code from `traces.md`.
+    /// A stable code, listed in the package's `docs/traces.md`.
     pub code: String,
     pub term: Option<u32>,
     /// Whether the node restarted between the lines of the proof.
     pub after_restart: bool,
-    /// The part of an implementation that is responsible for the rule.
+    /// The part of your implementation in which to look for the bug.
     pub handler: String,
     /// The values that the rule compares.
     pub values: Vec<ComparedValue>,
@@ -121,11 +125,11 @@ pub struct ComparedValue {
     pub value: String,
 }
 
-/// A pattern that may explain why a test stalled, or a problem that a server logs. It is not a violation.
+/// A problem that is not a violation, such as a likely reason why a test stalled, or an error that a server logged.
 #[derive(Serialize, Tsify)]
 #[tsify(missing_as_null)]
 pub struct LogHint {
-    /// A code from `traces.md`.
+    /// A stable code, listed in the package's `docs/traces.md`.
     pub code: String,
     pub file: String,
     /// The first line of the evidence.
@@ -133,15 +137,17 @@ pub struct LogHint {
     pub node: String,
     pub text: String,
     pub advice: String,
-    /// The term and the number of repetitions, where they apply, and for `refusals` the last prevLogIndex.
+    /// The term, if the hint concerns only one.
     pub term: Option<u32>,
+    /// How often the problem occurred, if the hint counts repetitions.
     pub count: Option<u32>,
+    /// For the hint `refusals`, the prevLogIndex of the last rejected AppendEntries.
     pub prev_index: Option<u64>,
-    /// For `never_campaigns`, `no_leader` and `strict_voter`: the number of terms.
+    /// For `never_campaigns`, `no_leader` and `strict_voter`, the number of terms in which the problem occurred.
     pub terms: Option<u32>,
-    /// The first and the last line of the pattern.
+    /// The first and the last line that show the problem.
     pub evidence: Vec<LogLine>,
-    /// A description of each of those lines, if they are messages.
+    /// A description of each of those lines that records a Raft message.
     pub evidence_text: Vec<String>,
 }
 
@@ -167,19 +173,20 @@ impl From<HintRow> for LogHint {
     }
 }
 
-/// A node's last event of one kind.
+/// A statement about what a node last did, such as when it last heard from a leader.
 #[derive(Serialize, Tsify)]
 #[tsify(missing_as_null)]
 pub struct LogLastEvent {
-    /// A code from `traces.md`.
+    /// A stable code, listed in the package's `docs/traces.md`.
     pub code: String,
     pub text: String,
-    /// Null if the statement is that the log has no such event.
+    /// The line that supports the statement; `null` if the statement is that no such line exists.
     pub at: Option<LogLine>,
     pub before_end_ms: Option<f64>,
     pub term: Option<u32>,
     pub leader: Option<String>,
-    /// The voters in the node's last election, grouped by their response.
+    /// The voters that granted their vote in the node's last election. The other voters are in `rejected`,
+    /// `unreachable` and `unanswered`.
     pub granted: Vec<String>,
     pub rejected: Vec<String>,
     pub unreachable: Vec<String>,
@@ -215,16 +222,16 @@ pub struct LogSection {
     pub nodes: Vec<String>,
     /// `passed` or `failed`, if the log states the outcome of a test.
     pub test: Option<String>,
-    /// The tester's message about a failure, or a panic with its first frame.
+    /// The tester's message about a failure, or a panic with its first stack frame.
     pub test_message: Option<String>,
-    /// Advice about the failure that the recording supports, beyond violations and hints.
+    /// Further advice about the failure, based on what the log shows.
     pub test_advice: Option<String>,
     /// The number of violations, including those that `faults` omits.
     pub violations: u32,
     pub hints: Vec<LogHint>,
-    /// Each node at the end of a failed test, or of a log without a leader.
+    /// What each node last did, if the test failed or the log ends without a leader.
     pub ending: Vec<LogEnding>,
-    /// The checks for which the log lacks information.
+    /// The checks that were skipped, because the log lacks the information that they need.
     pub unchecked: Vec<SkippedCheck>,
     /// Caveats about times and omitted nodes.
     pub notes: Vec<String>,

@@ -150,11 +150,9 @@ pub struct Simulation {
 
 #[wasm_bindgen]
 impl Simulation {
-    /// Creates a simulation at the position that the scenario specifies. The default is a new Raft cluster before its
-    /// first election.
+    /// Opens a scenario at its saved position. Without a scenario, creates five Raft nodes before their first election.
     ///
-    /// # Errors
-    /// A `RaftwerkError` that names the field.
+    /// Throws a `RaftwerkError` if the scenario is invalid. The error's `path` names the field.
     #[wasm_bindgen(constructor)]
     pub fn new(scenario: Option<ScenarioValue>) -> Result<Self, JsValue> {
         let scenario_value = scenario.map(JsValue::from).filter(|value| !value.is_undefined() && !value.is_null());
@@ -169,8 +167,7 @@ impl Simulation {
 
     /// Opens the run in a shared link, given as a full URL or as the fragment after its `#`.
     ///
-    /// # Errors
-    /// A `RaftwerkError` if the link is invalid or contains no run.
+    /// Throws a `RaftwerkError` if the link is invalid or contains no run.
     #[wasm_bindgen(js_name = fromLink)]
     pub fn from_link(address: &str) -> Result<Simulation, JsValue> {
         let run = Run::from_link(link::fragment_of(address)).map_err(|problem| link_error(&problem))?;
@@ -178,11 +175,8 @@ impl Simulation {
         Self::from_run(run)
     }
 
-    /// Returns the first point at which the replay of a link differs from the run that was shared, or `null` if they
-    /// match.
-    ///
-    /// # Errors
-    /// None.
+    /// Checks whether opening a link or a scenario reproduced the run that was shared. Returns `null` if it did, and
+    /// otherwise where the replay was first found to differ.
     pub fn difference(&self) -> Result<DiffersValue, JsValue> {
         to_js(&self.session.difference().map(|difference| match difference {
             Difference::Command(index) => Differs { command: u32::try_from(index).ok() },
@@ -191,9 +185,6 @@ impl Simulation {
     }
 
     /// Lists the pending events in the order in which they will run, up to 10,000.
-    ///
-    /// # Errors
-    /// None.
     pub fn pending(&self) -> Result<PendingValue, JsValue> {
         let (pending_events, _) = pending(&self.session, LIST_MAX);
         let events = pending_events.into_iter().map(|item| Pending {
@@ -208,10 +199,10 @@ impl Simulation {
         to_js(&events.collect::<Vec<_>>())
     }
 
-    /// Runs the next event, or the pending event with the given name. Returns false if no event is left.
+    /// Runs the next event or, given a name from `pending()`, runs that event now. Returns false if no event is
+    /// pending, or if the run has reached its limit on events.
     ///
-    /// # Errors
-    /// A `RaftwerkError` if no event with that name is pending.
+    /// Throws a `RaftwerkError` if no event with that name is pending, or if that event cannot run now.
     pub fn step(&mut self, name: Option<String>) -> Result<bool, JsValue> {
         let Some(name) = name else { return Ok(self.session.step()) };
         let events = self.session.sim().pending();
@@ -228,11 +219,10 @@ impl Simulation {
         self.session.step_back();
     }
 
-    /// Runs until a time, an event count or a condition is reached, a safety property is violated, or no event is left.
-    /// Returns the reason for stopping.
+    /// Runs until it reaches a time, a number of events or a condition. It also stops if a safety property is violated
+    /// or no event is left. Returns the reason for stopping and the number of events that ran.
     ///
-    /// # Errors
-    /// A `RaftwerkError` that names the field.
+    /// Throws a `RaftwerkError` if an option is invalid.
     pub fn run(&mut self, options: Option<OptionsValue>) -> Result<StoppedValue, JsValue> {
         let options_value = options.map(JsValue::from).filter(|value| !value.is_undefined() && !value.is_null());
         let options: Options =
@@ -273,11 +263,11 @@ impl Simulation {
         to_js(&Stopped { reason, events: v1::Big(self.session.position() - start_position) })
     }
 
-    /// Applies a command at the current position, and returns its result. If a node rejects the request, the result's
-    /// `refused` gives the reason.
+    /// Applies a command, such as a crash or a client's write, and discards any events after the current position. If a
+    /// node rejects the request, the result's `refused` gives the reason.
     ///
-    /// # Errors
-    /// A `RaftwerkError` if the command is invalid or cannot be executed. The simulation is then unchanged.
+    /// Throws a `RaftwerkError` if the command is invalid or cannot be applied in this state. The simulation is then
+    /// unchanged.
     pub fn apply(&mut self, command: CommandValue) -> Result<DoneValue, JsValue> {
         let action = action_from_wire(&from_js("command", &command)?).map_err(|error| input_error(&error))?;
         self.act(action)?;
@@ -292,10 +282,9 @@ impl Simulation {
         })
     }
 
-    /// Makes a node start an election, and runs until it is the leader. Virtual time advances meanwhile.
+    /// Makes node `of` start an election, and runs until it is the leader. Virtual time advances meanwhile.
     ///
-    /// # Errors
-    /// A `RaftwerkError` with the reason if the node is not elected.
+    /// Throws a `RaftwerkError` with the reason if the node is not elected. The simulation is then unchanged.
     pub fn elect(&mut self, of: u32) -> Result<(), JsValue> {
         let id = replica_id("node", of, self.session.sim().replicas())?;
         // The package has no branches or undo, so the session need not keep any.
@@ -309,10 +298,9 @@ impl Simulation {
         })
     }
 
-    /// Seeks backward or forward to a position, which is limited to `length()`.
+    /// Goes backward or forward to a position. A position beyond `length()` is treated as `length()`.
     ///
-    /// # Errors
-    /// A `RaftwerkError` if the position is not a non-negative integer.
+    /// Throws a `RaftwerkError` if the position is not a non-negative integer.
     pub fn seek(&mut self, position: Whole) -> Result<(), JsValue> {
         let shapes::Whole(step) = from_js("position", &position)?;
         self.session.seek(step.min(self.session.length()));
@@ -325,7 +313,7 @@ impl Simulation {
         self.session.position()
     }
 
-    /// The number of known events, including those after the current position.
+    /// The furthest position that the run has reached. It exceeds `position()` after you go back.
     #[must_use]
     pub fn length(&self) -> u64 {
         self.session.length()
@@ -337,20 +325,18 @@ impl Simulation {
         self.session.playhead_us()
     }
 
-    /// Lists the steps from `from` to `to`, inclusive. A step is identified by the position after it. A negative `from`
-    /// counts back from `to`.
+    /// Lists the events numbered `from` to `to`, inclusive. An event's number is the position after it, so the first is
+    /// 1. A negative `from` counts back: `trace(-3, to)` returns the three events that end with `to`.
     ///
-    /// # Errors
-    /// A `RaftwerkError` if a position is not an integer, or if the range exceeds 10,000 steps.
+    /// Throws a `RaftwerkError` if a position is not an integer, or if the range exceeds 10,000 events.
     pub fn trace(&self, from: Whole, to: Whole) -> Result<LinesValue, JsValue> {
         let (first_step, last_step) = self.read_step_range(&from, &to)?;
         to_js(&self.trace_lines(first_step, last_step))
     }
 
-    /// Explains the step that ends at a position.
+    /// Describes the event that led to a position, with the protocol rule that it followed.
     ///
-    /// # Errors
-    /// A `RaftwerkError` if no step ends at that position.
+    /// Throws a `RaftwerkError` unless the position is between 1 and `length()`.
     pub fn explain(&self, position: Whole) -> Result<SaidValue, JsValue> {
         let shapes::Whole(step) = from_js("position", &position)?;
         let mut explanation = None;
@@ -370,11 +356,10 @@ impl Simulation {
         to_js(&explanation)
     }
 
-    /// Explains why an entry is not committed, or why a node or the cluster cannot elect a leader, in the current
-    /// state.
+    /// Answers a question about the current state: why an entry is not committed, why a node is not elected, or why no
+    /// node is.
     ///
-    /// # Errors
-    /// A `RaftwerkError` that names the field.
+    /// Throws a `RaftwerkError` if the question is invalid, for example if it names a node that does not exist.
     pub fn ask(&self, question: QuestionValue) -> Result<ReasonValue, JsValue> {
         let (node_count, first_index) = (self.session.sim().replicas(), wording::words(&self.session).first);
         let question = match from_js::<Asked>("question", &question)? {
@@ -395,10 +380,10 @@ impl Simulation {
         to_js(&Reason { code, args, text: wording::plain(&self.session, &sentence), reference: sentence.reference })
     }
 
-    /// Message counts and leadership times since a time in microseconds, or since the start.
+    /// Returns the number of messages sent, each node's time as leader, and the time without a leader. It counts from
+    /// the virtual time `since`, in microseconds, or from the start.
     ///
-    /// # Errors
-    /// A `RaftwerkError` if the time is not a non-negative integer.
+    /// Throws a `RaftwerkError` if `since` is not a non-negative integer.
     pub fn costs(&self, since: Option<Whole>) -> Result<CostsValue, JsValue> {
         let since = since.map_or(Ok(0), |since| from_js::<shapes::Whole>("since", &since).map(|since| since.0))?;
         let costs = costs(&self.session, since);
@@ -418,9 +403,6 @@ impl Simulation {
     }
 
     /// Lists the violations of safety properties so far.
-    ///
-    /// # Errors
-    /// None.
     pub fn violations(&self) -> Result<ViolatedValue, JsValue> {
         let terminology = wording::words(&self.session);
         let violations = self.session.sim().violations().iter().map(|violation| {
@@ -431,10 +413,8 @@ impl Simulation {
         to_js(&violations.collect::<Vec<_>>())
     }
 
-    /// Returns the digests of the current state, of the protocol's behaviour, and of the whole run.
-    ///
-    /// # Errors
-    /// None.
+    /// Returns three hashes for comparing runs: of the current state, of the protocol's behaviour, and of the whole
+    /// run.
     pub fn digest(&self) -> Result<DigestValue, JsValue> {
         let digests = self.session.digests();
         let to_hex = |digest: u64| format!("{digest:016x}");
@@ -442,9 +422,6 @@ impl Simulation {
     }
 
     /// Returns the run as a scenario that opens at the current position.
-    ///
-    /// # Errors
-    /// None.
     pub fn scenario(&self) -> Result<ScenarioValue, JsValue> {
         to_js(&run_to_wire(&self.session.run()))
     }
@@ -458,10 +435,10 @@ impl Simulation {
         format!("{base}#{}", run.to_link())
     }
 
-    /// Returns the steps from `from` to `to` as a Mermaid sequence diagram. A negative `from` counts back from `to`.
+    /// Returns the events numbered `from` to `to` as the text of a Mermaid sequence diagram. A negative `from` counts
+    /// back from `to`.
     ///
-    /// # Errors
-    /// A `RaftwerkError` if a position is not an integer, or if the range exceeds 10,000 steps.
+    /// Throws a `RaftwerkError` if a position is not an integer, or if the range exceeds 10,000 events.
     pub fn mermaid(&self, from: Whole, to: Whole) -> Result<String, JsValue> {
         let (first_step, last_step) = self.read_step_range(&from, &to)?;
         Ok(export::mermaid(&self.session, first_step, last_step))

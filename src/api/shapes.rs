@@ -12,11 +12,11 @@ use serde_json::{Map, Value};
 use std::collections::BTreeMap;
 use tsify::Tsify;
 
-/// An event that can run next.
+/// An event that is waiting to run, such as the delivery of a message or the expiry of a timer.
 #[derive(Serialize, Tsify)]
 #[tsify(missing_as_null)]
 pub struct Pending {
-    /// The event's name: `link 2>3 #17`, `timer 3 election timeout #4`.
+    /// The event's name, such as `link 2>3 #17` (message 17 from node 2 to node 3) or `timer 3 election timeout #4`.
     pub name: String,
     /// The time at which it is due, in microseconds.
     #[tsify(type = "Big")]
@@ -29,7 +29,7 @@ pub struct Pending {
     pub from: Option<u8>,
     /// The message's sequence number on its link, or the number of times that the timer has been set.
     pub number: u32,
-    /// The command that runs the event now.
+    /// A command that you can pass to `apply` to run the event now.
     #[tsify(type = "Command")]
     pub run_now: v1::CurrentCommand,
 }
@@ -66,7 +66,7 @@ pub struct Options {
     /// The maximum number of events. The default is 1,000,000.
     #[tsify(optional)]
     pub max_events: Option<u32>,
-    /// A condition on which to stop.
+    /// A condition on which to stop. Its `offset` is a Raft index from 1, or a KRaft offset from 0.
     #[serde(deserialize_with = "super::preview::condition")]
     #[tsify(optional, type = "Condition | PreviewCondition")]
     pub condition: Option<Condition>,
@@ -82,7 +82,7 @@ pub struct Stopped {
     pub events: Big,
 }
 
-/// A question about the current state.
+/// A question for `ask` about the current state. `offset` is a Raft index from 1, or a KRaft offset from 0.
 #[derive(Deserialize, Tsify)]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 #[expect(clippy::enum_variant_names, reason = "these are the questions as JavaScript has them")]
@@ -146,10 +146,14 @@ pub struct Client {
 pub struct Asking {
     pub number: u32,
     pub text: String,
+    /// The number of times that the client has sent the request.
     pub attempts: u8,
+    /// What the client knows. `waits`: the request is queued behind an earlier one. `asked`: it was sent, and is not
+    /// yet complete. `committed`: it succeeded. `refused`: every attempt was rejected. `unknown`: the client gave up,
+    /// but a node may have accepted the request.
     #[tsify(type = "\"waits\" | \"asked\" | \"committed\" | \"refused\" | \"unknown\"")]
     pub outcome: &'static str,
-    /// The index or offset at which the request was committed; otherwise `null`.
+    /// The name of a rule to disable, such as `compare_logs`, or of a rule variant to use.
     #[tsify(type = "Big | null")]
     pub offset: Option<Big>,
 }
@@ -160,6 +164,7 @@ pub struct Entry {
     /// The entry's position: a Raft index from 1, or a KRaft offset from 0.
     #[tsify(type = "Big")]
     pub offset: Big,
+    /// The term (in KRaft, the epoch) in which the entry was created.
     pub epoch: u32,
     /// A description of the entry's content.
     pub text: String,
@@ -188,16 +193,17 @@ pub struct Node {
     /// Its role; `null` while it is down.
     #[tsify(type = "RoleWord | null")]
     pub role: Option<RoleKind>,
-    /// Its epoch or term.
+    /// Its current term (in KRaft, its epoch).
     pub epoch: u32,
     pub leader: Option<u8>,
+    /// The candidate that it voted for in its current term (votedFor); `null` if it has not voted.
     pub voted: Option<u8>,
-    /// The retained entries, run-length encoded as pairs of a term or epoch and a number of entries.
+    /// Its log as `[term, count]` pairs: `[[1, 3], [3, 1]]` is three entries of term 1, followed by one of term 3.
     pub log: Vec<(u32, u32)>,
     /// The index or offset at which `log` starts. A snapshot covers the entries before it.
     #[tsify(type = "Big")]
     pub log_start: Big,
-    /// The values of its state machine, by the numeric keys of commands; empty while it is down.
+    /// The contents of its key-value state machine, under the numeric keys that commands use; empty while it is down.
     #[tsify(type = "Record<string, Big>")]
     pub state_machine: BTreeMap<String, Big>,
     /// Its commit index in Raft, or its high watermark in KRaft; `null` if unknown.
@@ -205,13 +211,13 @@ pub struct Node {
     pub committed: Option<Big>,
     /// If it is the leader, its replication state for each node, including itself.
     pub peers: Vec<Peer>,
-    /// All fields under the protocol's own names, formatted for display.
+    /// All its variables as text, under the protocol's own names.
     #[tsify(type = "Record<string, string>")]
     pub fields: BTreeMap<&'static str, String>,
     pub disk: NodeDisk,
 }
 
-/// A node's disk, and the work that it waits for. Times are microseconds.
+/// A node's disk, and the slow work that the node waits for, such as a sync. Times are in microseconds.
 #[derive(Serialize, Tsify)]
 #[tsify(missing_as_null)]
 pub struct NodeDisk {
@@ -220,12 +226,12 @@ pub struct NodeDisk {
     pub settings: v1::Disk,
     #[tsify(type = "Big | null")]
     pub stalled_until_us: Option<Big>,
-    /// The work that blocks its executor.
+    /// The work that keeps the node from handling anything else; `null` if there is none.
     pub busy: Option<Work>,
     pub background_sync: Option<Work>,
     /// The number of tasks and messages that are ready to be handled.
     pub queued: usize,
-    /// The number of outgoing messages that wait for work to end.
+    /// The number of outgoing messages that it holds back until its work is finished.
     pub withheld: usize,
     /// The index or offset of the first entry that a power failure would lose.
     #[tsify(type = "Big | null")]
@@ -233,12 +239,12 @@ pub struct NodeDisk {
     /// When its backup was taken.
     #[tsify(type = "Big | null")]
     pub backup_us: Option<Big>,
-    /// How it has lost acknowledged data. Any item puts the run outside Raft's assumptions.
+    /// The ways in which it has lost acknowledged data. Raft assumes that this never happens.
     #[tsify(type = "(\"wiped\" | \"unsynced\" | \"backup\" | \"damaged\")[]")]
     pub losses: Vec<LossCause>,
 }
 
-/// Work in progress.
+/// Work that takes a node some time: syncing its disk, applying entries, or taking or installing a snapshot.
 #[derive(Serialize, Tsify)]
 pub struct Work {
     #[tsify(type = "\"sync\" | \"apply\" | \"snapshot\"")]
@@ -260,21 +266,21 @@ pub struct Message {
     pub number: u32,
     /// Whether it is the duplicate of another message.
     pub is_copy: bool,
-    /// Its arrival time in microseconds; `null` while it is held.
+    /// Its arrival time in microseconds; `null` while it is held back.
     #[tsify(type = "Big | null")]
     pub at_us: Option<Big>,
     pub text: String,
     pub is_held: bool,
-    /// All fields under the protocol's own names, formatted for display.
+    /// All its fields as text, under the protocol's own names.
     #[tsify(type = "Record<string, string>")]
     pub fields: BTreeMap<&'static str, String>,
 }
 
-/// One step of a run.
+/// One event of a run, as listed by `trace`.
 #[derive(Serialize, Tsify)]
 #[tsify(missing_as_null)]
 pub struct Line {
-    /// The position after the step.
+    /// The event's number, which is the position after it.
     #[tsify(type = "Big")]
     pub step: Big,
     #[tsify(type = "Big")]
@@ -284,11 +290,11 @@ pub struct Line {
     pub text: String,
     /// The relevant section of the paper or KIP; may be empty.
     pub reference: &'static str,
-    /// The nodes' actions and decisions in the step, in order.
+    /// What the nodes did and decided during the event, in order.
     pub notes: Vec<Noted>,
 }
 
-/// An action or decision of a node.
+/// A node's report of one action or decision, such as granting a vote.
 #[derive(Serialize, Tsify)]
 pub struct Noted {
     pub node: u8,
@@ -301,7 +307,7 @@ pub struct Noted {
     pub reference: &'static str,
 }
 
-/// The explanation of a step: its description, its reference, and the rule that it followed.
+/// The explanation of an event: what happened, the relevant section of the paper or KIP, and the rule that applied.
 #[derive(Serialize, Tsify)]
 #[tsify(missing_as_null)]
 pub struct Said {
@@ -334,13 +340,13 @@ pub struct Done {
     pub notes: Vec<Noted>,
 }
 
-/// Message counts and leadership times of a run.
+/// The messages sent during a run, and the time with and without a leader.
 #[derive(Serialize, Tsify)]
 pub struct Costs {
     /// The number of messages sent, by category.
     #[tsify(type = "Record<string, number>")]
     pub sent: BTreeMap<&'static str, u32>,
-    /// Each leader's time in office, starting with the first leader.
+    /// Each node's total time as leader, in the order in which the nodes first led.
     pub led: Vec<Led>,
     /// The time without a leader, in microseconds.
     #[tsify(type = "Big")]
@@ -355,7 +361,11 @@ pub struct Led {
     pub us: Big,
 }
 
-/// A hypothetical request. Log positions are Raft indexes or KRaft offsets, according to the protocol.
+/// A request that you make up for `wouldAnswer`. `from` is the sender, and `term` is its term or epoch.
+///
+/// In `vote` and KRaft's `fetch`, `last_term` is the term of the sender's last entry, and `last` is its last index (in
+/// KRaft, its log end offset). In Raft's `append`, `prev_term`, `prev` and `commit` are the paper's prevLogTerm,
+/// prevLogIndex and leaderCommit, and `entries` lists the terms of the new entries.
 #[derive(Deserialize, Tsify)]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 pub enum Heard {
@@ -412,24 +422,28 @@ pub struct Violated {
     pub text: String,
 }
 
-/// Digests, as sixteen hexadecimal digits each.
+/// Hashes for comparing runs, each as sixteen hexadecimal digits.
 #[derive(Serialize, Tsify)]
 #[tsify(missing_as_null)]
 pub struct Digest {
+    /// Covers the current state.
     pub state: String,
+    /// Covers the nodes' changes and messages so far.
     pub protocol: String,
+    /// Also covers the timing of those changes and messages.
     pub run: String,
 }
 
-/// The first difference between a replay and the run that was shared. It occurs no later than `command`, counted from
-/// 0, or after the last command if that is `null`.
+/// Where a replay was first found to differ from the run that was shared.
 #[derive(Serialize, Tsify)]
 #[tsify(missing_as_null)]
 pub struct Differs {
+    /// The index, from 0, of the first command at which the replay was found to differ; `null` if the difference arose
+    /// after the last command.
     pub command: Option<u32>,
 }
 
-/// The goal of a search, and the clusters to search in.
+/// What `hunt` searches for, and in which clusters.
 #[derive(Default, Deserialize, Tsify)]
 #[serde(default, deny_unknown_fields)]
 pub struct Wanted {
@@ -442,21 +456,23 @@ pub struct Wanted {
     /// A rule to disable or a rule variant, by its name in scenarios.
     #[tsify(optional)]
     pub off: Option<String>,
-    /// The condition to search for. By default, the goal is a violation of a safety property.
+    /// The condition to search for. By default, the search looks for a violation of a safety property. The condition's
+    /// `offset` counts from 1 if the search is limited to Raft, and otherwise from 0.
     #[tsify(optional)]
     pub condition: Option<Condition>,
-    /// The seed of the first run.
+    /// The seed of the search. The same seed finds the same run.
     #[tsify(optional, type = "Whole")]
     pub seed: Option<Whole>,
 }
 
-/// An action of a run, and the outcome without it.
+/// An action of a run, and what would have happened without it.
 #[derive(Serialize, Tsify)]
 #[tsify(missing_as_null)]
 pub struct Need {
     /// The time of the action, in microseconds.
     #[tsify(type = "Big")]
     pub at_us: Big,
+    /// A description of the action.
     pub act: String,
     /// A description of the state at the current position if the action had been omitted.
     pub without: String,

@@ -65,11 +65,11 @@ fn import_file(importer: &mut Importer, file_name: &str, data: &JsValue, argumen
     importer.add(file_name, &mut ByteArrayReader(bytes)).map_err(to_js_error)
 }
 
-/// Lists the elections in a cluster's logs and the lines that prove a violation. Bytes may be gzip or UTF-16.
-/// `patterns` describe lines of free text, one per line.
+/// Lists the elections in a real cluster's logs, and the lines that prove a violation of Raft. `text` is a string, a
+/// `Uint8Array` (which may hold gzip or UTF-16), or an array with one item per file. To read a log format of your own,
+/// pass `patterns`, one per line, as described in the package's `docs/traces.md`.
 ///
-/// # Errors
-/// A `RaftwerkError` if nothing can be read, or if a pattern is invalid.
+/// Throws a `RaftwerkError` if the logs cannot be read or are too large, or if a pattern is invalid.
 #[wasm_bindgen(js_name = judgeTrace)]
 pub fn judge_trace(text: &LogsValue, patterns: Option<js_sys::JsString>) -> Result<JudgementValue, JsValue> {
     let patterns = patterns.map_or(Some(String::new()), |patterns| patterns.as_string());

@@ -325,8 +325,8 @@ impl Simulation {
         self.session.playhead_us()
     }
 
-    /// Lists the events numbered `from` to `to`, inclusive. An event's number is the position after it, so the first is
-    /// 1. A negative `from` counts back: `trace(-3, to)` returns the three events that end with `to`.
+    /// Lists the events numbered `from` to `to`, inclusive. Events count from 1, so an event's number is the position
+    /// after it. A negative `from` counts back: `trace(-3, to)` returns the three events that end with `to`.
     ///
     /// Throws a `RaftwerkError` if a position is not an integer, or if the range exceeds 10,000 events.
     pub fn trace(&self, from: Whole, to: Whole) -> Result<LinesValue, JsValue> {

@@ -153,7 +153,7 @@ pub struct Asking {
     /// but a node may have accepted the request.
     #[tsify(type = "\"waits\" | \"asked\" | \"committed\" | \"refused\" | \"unknown\"")]
     pub outcome: &'static str,
-    /// The name of a rule to disable, such as `compare_logs`, or of a rule variant to use.
+    /// The index or offset at which the request was committed; otherwise `null`.
     #[tsify(type = "Big | null")]
     pub offset: Option<Big>,
 }
@@ -453,7 +453,7 @@ pub struct Wanted {
     /// Searches only clusters with this protocol.
     #[tsify(optional)]
     pub protocol: Option<v1::ProtocolName>,
-    /// A rule to disable or a rule variant, by its name in scenarios.
+    /// The name of a rule to disable, such as `compare_logs`, or of a rule variant to use.
     #[tsify(optional)]
     pub off: Option<String>,
     /// The condition to search for. By default, the search looks for a violation of a safety property. The condition's

@@ -34,6 +34,8 @@ page-start-a-new-run = Start a new run
 page-undo = Undo
 page-back-to-the-run = Back to the run
 page-back-to-the-question = Back to the question
+page-back-to-the-note = Back to the note
+page-note = Note from the sender
 title-cluster = { $count ->
         [one] { $protocol } with one node
        *[other] { $protocol } with { $count } nodes

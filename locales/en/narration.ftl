@@ -498,7 +498,6 @@ reason-minority = This node cannot contact a leader or a majority of the voters.
 reason-would-lose = This node cannot win an election because too many voters have more up-to-date logs.
 reason-resigned = This node has resigned and is asking the voters to elect a successor.
 narration-client-searches = The client does not know who the leader is, so it tries { $node } first.
-repeat-too-early = The voters have just heard from their leader, so they refuse a candidate. Time must pass first: select Step or Play.
 
 ## The view of one node
 

@@ -625,15 +625,49 @@ round-replaced = { $new } replaced { $old } on { $nodes }
 round-reached = { $writes } reached { $nodes }
 round-majority = { $writes } reached a majority
 round-deliveries = { $count } messages were delivered
-repeat-failed = “{ $name }” cannot be repeated, because { $reason }.
+repeat-failed = { $opening }, “{ $name }” fails, because { $reason }.
 repeat-more-failed = { $count ->
-    [one] One later move
-   *[other] { $count } later moves
-    } cannot be repeated either.
+    [one] One other move fails.
+   *[other] { $count } other moves fail.
+    }
 repeat-no-leader = there is no leader
 repeat-already-leader = { $node } is already the leader
 repeat-no-message = no message from { $from } to { $to } is in flight
 repeat-full = the run has reached its maximum length
+repeat-leader-out-of-reach = the only leader is out of reach
+repeat-no-takeover = { $node } does not take over in time
+repeat-refused = { $opening }, “{ $name }” fails: { $node } refuses, because { $reason }.
+repeat-not-voter = it is not a voter
+repeat-not-leader = it is not the leader
+repeat-in-protocol = In { $protocol }
+repeat-with = With { $option }
+repeat-without = Without { $option }
+repeat-with-options = With these options
+repeat-these-options = these options
+repeat-after-that = After that
+repeat-resigned = { $opening }, { $node } resigns, because it cannot transfer its leadership.
+repeat-voters-waited = { $opening }, the voters wait { $duration } for their timers after “{ $name }”, and elect { $winner }.
+repeat-voters-chose-other = { $opening }, the voters wait { $duration } for their timers after “{ $name }”, and elect { $winner } instead of { $other }.
+repeat-request-waited = { $opening }, “{ $name }” waits { $duration }, until { $winner } is elected.
+repeat-differs = { $opening }, the run differs after “{ $name }”: { $difference }.
+repeat-differs-at-once = { $opening }, { $difference }.
+repeat-leads = { $node } is a leader
+repeat-leads-instead = { $node } is the leader instead of { $other }
+repeat-does-not-lead = { $node } is not a leader
+repeat-committed = { $write } is committed
+repeat-not-committed = { $write } is not committed
+repeat-committed-times = { $write } is committed { $count ->
+    [one] only once
+   *[other] { $count } times
+    }
+repeat-is-voter = { $node } is a voter
+repeat-is-no-voter = { $node } is not a voter
+repeat-read-returns = the read returns { $result }
+repeat-read-unanswered = the read gets no answer
+repeat-violation = a safety property is violated
+repeat-no-violation = no safety property is violated
+comparison-title = { $first } and { $second }
+comparison-branches-part = The branches part at “{ $name }”.
 step-both = { $first }. { $second }
 step-reply = { $node } got { $other }’s reply
 step-response = { $rpc } response

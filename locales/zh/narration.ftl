@@ -344,7 +344,6 @@ reason-minority = 该节点联系不上领导者，也联系不上多数派。
 reason-would-lose = 日志比该节点新的投票者太多了，所以它无法当选。
 reason-resigned = 该节点已退位，正在请投票者选出继任者。
 narration-client-searches = 客户端不知道谁是领导者，所以先试{ $node }。
-repeat-too-early = 投票者刚收到过领导者的消息，所以拒绝候选人。必须先经过一段时间：请选择“下一步”或“播放”。
 
 ## The view of one node
 

@@ -3,7 +3,7 @@
 //!
 //! This file has the selectable names of nodes, terms and entries, and a few shared sentences about elections.
 
-use super::catalogue::{Locale, selectable, summarise_note};
+use super::catalogue::{Locale, rejection_reason, selectable, summarise_note};
 use super::changed_rules::Suffixes;
 use super::fluent::{Argument, format_with_rules};
 use super::language::Language;
@@ -39,6 +39,11 @@ impl<'a> Phrases<'a> {
     /// A few words on a note that is particular to its protocol, such as "Appended up to entry 3."
     pub(crate) fn summarise_note(self, note: AnyNote) -> Option<Sentence> {
         summarise_note(Locale { code: self.language.code(), suffixes: self.suffixes }, self.terminology, note)
+    }
+
+    /// The clause that says why a node rejected a request, such as "it is not the leader of term 2".
+    pub(crate) fn rejection_reason(self, error: crate::raft::RequestError) -> Sentence {
+        rejection_reason(Locale { code: self.language.code(), suffixes: self.suffixes }, self.terminology, error)
     }
 
     /// Names a set of nodes, as in "nodes 1, 2 and 3".

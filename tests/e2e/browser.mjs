@@ -310,8 +310,7 @@ export async function menu(page, name) {
   } else if (is("Saved runs")) {
     await lessonList(page);
   } else if (is("Compare with KRaft")) {
-    await menu(page, "Branches");
-    await button(page, name).click();
+    await setUp(page, name);
   } else if (is("Branches")) {
     if (await page.locator("footer .branches").getAttribute("aria-expanded") === "false") await page.locator("footer .branches").click();
   } else if (is("Custom initial state")) {

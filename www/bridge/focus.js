@@ -21,8 +21,13 @@ let wasRemoved = false;
 let usesKeyboard = false;
 let hadFeedback = false;
 
-/** @param {Element} element */
-export const isShown = (element) => element.getClientRects().length > 0 && getComputedStyle(element).visibility === "visible";
+/**
+ * The content of a folded `details` can have a box, although it is not drawn.
+ * @param {Element} element
+ */
+export const isShown = (element) => element.getClientRects().length > 0
+  && getComputedStyle(element).visibility === "visible"
+  && !element.closest("details:not([open]) > :not(summary)");
 
 /**
  * Focuses the first element that can take the focus. After a click, that is never a control, so Space still starts playback.

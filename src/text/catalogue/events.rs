@@ -198,8 +198,14 @@ fn describe_client_note(locale: Locale, terminology: &Terminology, actor: Replic
 
 /// Says that a node rejected a request, and why.
 pub fn describe_rejection(locale: Locale, terminology: &Terminology, node: ReplicaId, error: RequestError) -> Sentence {
+    let reason = rejection_reason(locale, terminology, error);
+    say!(locale, "request-rejected", node, reason).capital()
+}
+
+/// The clause that says why a node rejected a request.
+pub fn rejection_reason(locale: Locale, terminology: &Terminology, error: RequestError) -> Sentence {
     let term_name = |term| locale.term(terminology, term);
-    let reason = match error {
+    match error {
         RequestError::Append(AppendError::NotLeader { epoch: term }) | RequestError::NotLeader { epoch: term } => {
             say!(locale, "request-not-leader", term = term_name(term))
         }
@@ -219,6 +225,5 @@ pub fn describe_rejection(locale: Locale, terminology: &Terminology, node: Repli
         RequestError::NotATarget => say!(locale, "request-invalid-target"),
         RequestError::NothingNew => say!(locale, "request-nothing-new"),
         RequestError::Change(error) => shared::change_error(locale, error),
-    };
-    say!(locale, "request-rejected", node, reason).capital()
+    }
 }

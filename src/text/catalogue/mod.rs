@@ -39,7 +39,7 @@ mod settings;
 mod shared;
 mod tables;
 
-pub(super) use events::describe_step;
+pub(super) use events::{describe_step, rejection_reason};
 pub(crate) use locale::{Locale, Localized, selectable};
 
 use super::{Language, Sentence, Terminology, fluent};

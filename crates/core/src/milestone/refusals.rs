@@ -3,21 +3,22 @@
 use super::kinds::Milestone;
 use super::observation::Event;
 use crate::explain::is_forced_timeout;
-use crate::raft::RefusedRequest;
-use crate::sim::TraceEventKind;
+use crate::raft::{RefusedRequest, ReplicaId};
+use crate::sim::{TraceEvent, TraceEventKind};
+
+/// The refusals in one step, each with its node.
+pub fn refusals_in(trace: &[TraceEvent]) -> impl Iterator<Item = (ReplicaId, RefusedRequest)> {
+    trace.iter().filter_map(|trace_event| {
+        let request = match trace_event.what {
+            TraceEventKind::Refused(error) => RefusedRequest::Failed(error),
+            TraceEventKind::Note(note) => RefusedRequest::of_note(note)?,
+            _ => return None,
+        };
+        // A node that may not vote also times out by itself, again and again.
+        (request != RefusedRequest::NotVoter || is_forced_timeout(trace)).then_some((trace_event.replica, request))
+    })
+}
 
 pub(super) fn detect(event: &Event<'_>, milestones: &mut Vec<Milestone>) {
-    for trace_event in event.trace.events {
-        let request = match trace_event.what {
-            TraceEventKind::Refused(error) => Some(RefusedRequest::Failed(error)),
-            TraceEventKind::Note(note) => RefusedRequest::of_note(note),
-            _ => None,
-        };
-        match request {
-            // A node that may not vote also times out by itself, again and again.
-            Some(RefusedRequest::NotVoter) if !is_forced_timeout(event.trace.events) => {}
-            Some(request) => milestones.push(Milestone::Refused { node: trace_event.replica, request }),
-            None => {}
-        }
-    }
+    milestones.extend(refusals_in(event.trace.events).map(|(node, request)| Milestone::Refused { node, request }));
 }

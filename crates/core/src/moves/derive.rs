@@ -94,9 +94,15 @@ fn first_move(sim: &Sim, family: Family, series: Series<'_>) -> (MoveKind, usize
 
 /// The moves between two positions of a run, in order.
 pub fn moves_between(session: &Session, positions: Range<u64>) -> Vec<Move> {
+    let mut moves = Vec::new();
+    visit_moves(session, positions, &mut |_, made_move| moves.push(made_move));
+    moves
+}
+
+/// Passes each of these moves to `visitor`, with the cluster just before it.
+pub(super) fn visit_moves(session: &Session, positions: Range<u64>, visitor: &mut dyn FnMut(&Sim, Move)) {
     let index_of = |position| session.actions().partition_point(|action| action.step < position);
     let actions = &session.actions()[index_of(positions.start)..index_of(positions.end.max(positions.start))];
-    let mut moves = Vec::new();
     for mut remaining in actions.chunk_by(|action, next| next.step - action.step <= EVENTS_BEFORE_ACTION) {
         let last_position = remaining[remaining.len() - 1].step;
         let mut previous_end = remaining[0].step.saturating_sub(EVENTS_BEFORE_ACTION).max(positions.start);
@@ -109,13 +115,12 @@ pub fn moves_between(session: &Session, positions: Range<u64>) -> Vec<Move> {
             {
                 let (kind, length) = first_move(sim, session.base().protocol.family(), series);
                 let preceding_event_count = std::mem::take(&mut event_count);
-                moves.push(Move { kind, actions: remaining[..length].to_vec(), preceding_event_count });
+                visitor(sim, Move { kind, actions: remaining[..length].to_vec(), preceding_event_count });
                 previous_end = next.step + length as u64;
                 remaining = &remaining[length..];
             }
         });
     }
-    moves
 }
 
 impl Move {

@@ -6,17 +6,29 @@
 //! | `round`, `side_effects` | Turn a press into actions |
 //! | `series` | Groups the actions again, without replaying the run |
 //! | `derive` | Looks at the cluster before each series, to tell what the user meant |
-//! | `repeat` | Makes the same moves in a run that goes differently |
+//! | `perform` | Makes one move in a run that has gone differently |
+//! | `repeat` | Repeats the moves literally, for *Why?* |
+//! | `turns`, `rerun` | Repeat what the user meant, under other rules |
+//! | `standing`, `deviation` | Say where such a rerun differs from the original |
 //!
 //! Different presses can leave the same actions. Delivering every message singly, in the order in which they are due,
 //! counts as a round, and dropping only messages that the next partition would have dropped counts as part of it.
 
 mod derive;
+mod deviation;
+mod perform;
 mod repeat;
+mod rerun;
 pub mod round;
 mod series;
 pub mod side_effects;
+mod standing;
+mod turns;
 
 pub use derive::{Move, MoveKind, moves_between, recorded_wave_length};
-pub use repeat::{FailedMove, Hindrance, Repetition};
+pub use deviation::{Deviation, DeviationKind, Failure, is_refusal_for_leader};
+pub use perform::Hindrance;
+pub use repeat::{FailedMove, Repetition};
+pub use rerun::Rerun;
 pub use series::{Series, SeriesKind, is_forced_timeout, series_at, series_of, starts_something};
+pub use standing::Difference;

@@ -3,8 +3,13 @@
 //! The simulator's own commands stay as they are, because links, scripts and graded challenges replay them. For
 //! example, its partition only loses the messages that are sent later.
 
-use crate::raft::{ReplicaId, TimerKind};
+use super::round::wave;
+use crate::raft::{Replica, ReplicaId, TimerKind};
+use crate::session::{ActError, Session};
 use crate::sim::{Action, Command, EventName, Flight, Placed, Sim};
+
+/// The most messages with which a new KRaft node catches up.
+const CATCH_UP_MESSAGES_MAX: usize = 200;
 
 /// Whether a message is still on its link, and not waiting at a paused receiver.
 fn is_travelling(flight: &Flight, now_us: u64) -> bool {
@@ -38,4 +43,27 @@ pub fn end_of_linger(sim: &Sim, at_us: u64, write: Action) -> Option<Action> {
     let mut events = cluster_after(sim, at_us, &[write])?.pending().into_iter().map(|event| event.name);
     let event = events.find(|&event| is_linger_of(write.place(), event))?;
     Some(Command::RunNow { event }.into())
+}
+
+/// Whether an action delivers a message from or to a node.
+pub(super) fn is_delivery_at(node: ReplicaId, action: Action) -> bool {
+    let Action::Command(Command::RunNow { event: EventName::Delivery { from, to, .. } }) = action else { return false };
+    from == node || to == node
+}
+
+/// Delivers only the messages of a new KRaft node, until the leader knows that it has the whole log. A KRaft leader
+/// rejects a new voter that is behind, whereas a Raft leader brings it up to date.
+pub fn catch_up(session: &mut Session, leader: ReplicaId, node: ReplicaId) -> Result<(), ActError> {
+    for _ in 0..CATCH_UP_MESSAGES_MAX {
+        let sim = session.sim();
+        let Some(replica) = sim.replica(leader) else { break };
+        let peers = replica.peers().unwrap_or_default();
+        let has_caught_up =
+            peers.iter().any(|peer| peer.id == node && peer.matched >= Some(replica.log().end_offset()));
+        match wave(sim).into_iter().find(|&delivery| is_delivery_at(node, delivery.into())) {
+            Some(delivery) if !has_caught_up => session.perform_without_undo(delivery)?,
+            _ => break,
+        }
+    }
+    Ok(())
 }

@@ -18,6 +18,12 @@ pub const TASKS: &str = "tasks";
 pub const BEAT: &str = "beat";
 /// The parameter with the position at which the answer to a shared question stops.
 pub const UNTIL: &str = "until";
+/// The parameter that shows a second run beside the first: [`COMPARED_PROTOCOL`], or the link of another branch.
+pub const COMPARE: &str = "compare";
+pub const COMPARED_PROTOCOL: &str = "protocol";
+/// The parameter that opens one of the [`PANEL_NAMES`] beside the run. `disks-2` also selects a node.
+pub const PANEL: &str = "panel";
+pub const PANEL_NAMES: [&str; 4] = ["network", "disks", "membership", "branches"];
 
 /// The parameters of *Change a rule*.
 const CHANGE_PARAMETERS: [&str; 3] = ["change", "quorum", "verdict"];
@@ -73,6 +79,16 @@ impl Parameters {
     /// Removes a parameter only if it has this value, and returns whether it did.
     fn take_if_eq(&mut self, name: &str, value: &str) -> bool {
         self.get(name).as_deref() == Some(value) && self.take(name).is_some()
+    }
+
+    /// Removes and returns the parameters whose names a host may use too, if their values are ours.
+    fn take_panel_and_comparison(&mut self) -> Vec<(String, String)> {
+        let is_ours = |(name, value): &mut (String, String)| match name.as_str() {
+            PANEL => PANEL_NAMES.contains(&value.as_str()) || value.starts_with("disks-"),
+            COMPARE => value == COMPARED_PROTOCOL || is_encoded_content(value),
+            _ => false,
+        };
+        self.0.extract_if(.., is_ours).collect()
     }
 
     /// Sets or removes a parameter.
@@ -213,7 +229,8 @@ pub struct Route {
     pub experiment: Option<String>,
     /// The parameters of *Change a rule*. On any screen but [`Screen::WhatIf`], they stay in `other_parameters`.
     pub rule_change: Parameters,
-    /// How the run is displayed: [`VIEW_PARAMETERS`], [`WHY`], [`NODE`], [`TASKS`], [`BEAT`] and [`UNTIL`].
+    /// How the run is displayed: [`VIEW_PARAMETERS`], [`WHY`], [`NODE`], [`TASKS`], [`BEAT`], [`UNTIL`], [`PANEL`]
+    /// and [`COMPARE`].
     pub view: Parameters,
     /// The visitor's `lang`, `projector` and `embed`, and all unknown parameters, which may belong to the host.
     pub other_parameters: Parameters,
@@ -245,13 +262,15 @@ impl Route {
         // Viewers and course platforms append fragments of their own.
         let is_foreign_fragment = !is_encoded_content(fragment)
             && (subject.is_practice() || matches!(subject, Subject::Lesson(_) | Subject::Election));
+        let mut view = query.take_all(VIEW_PARAMETERS.into_iter().chain([WHY, NODE, TASKS, BEAT, UNTIL]));
+        view.0.extend(query.take_panel_and_comparison());
         Self {
             subject,
             fragment: if is_foreign_fragment { String::new() } else { fragment.to_owned() },
             screen,
             rule_change: query.take_all(CHANGE_PARAMETERS.into_iter().filter(|_| screen == Some(Screen::WhatIf))),
             experiment,
-            view: query.take_all(VIEW_PARAMETERS.into_iter().chain([WHY, NODE, TASKS, BEAT, UNTIL])),
+            view,
             other_parameters: query,
         }
     }

@@ -132,3 +132,21 @@ pub fn changed_options(run: &Run) -> Option<String> {
     let lists = [("options-with", added_options(run)), ("options-without", removed_options(&run.protocol))];
     lists.into_iter().filter_map(line).reduce(|first, second| format!("{first}\n{second}"))
 }
+
+/// The options of *Set up* that one run has and another does not, or the other way round.
+pub fn differing_options(original: &Run, other: &Run) -> Vec<RunOption> {
+    let options = RunOption::all_of(original.protocol.family()).iter().copied();
+    options.filter(|option| option.is_on(&original.protocol) != option.is_on(&other.protocol)).collect()
+}
+
+/// The same cluster as a new run of another protocol. KRaft gets a dynamic quorum and bootstrap servers, without which
+/// no node could be added, unless the nodes have custom initial states (`starts`).
+pub fn with_protocol(base_run: &Run, family: Family) -> Run {
+    let mut run = base_run.under(family).into_new_run();
+    if let ProtocolSettings::KRaft(kraft) = &mut run.protocol
+        && run.starts.is_empty()
+    {
+        (kraft.voters_from, kraft.bootstrap) = (VoterSource::Log, Bootstrap::Voters);
+    }
+    run
+}

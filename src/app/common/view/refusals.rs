@@ -1,8 +1,7 @@
-//! Recognises and names what a node has refused, for the narration and the list of steps.
+//! Names what a node has refused, for the narration and the list of steps.
 
 use super::wording::language;
-use crate::raft::{Ballot, ChangeError, RefusedRequest, ReplicaId, RequestError};
-use crate::sim::{TraceEvent, notes_of};
+use crate::raft::{ChangeError, RefusedRequest, ReplicaId, RequestError};
 use crate::text::Sentence;
 use crate::tr;
 
@@ -19,9 +18,4 @@ pub fn refusal_name(node: ReplicaId, request: RefusedRequest) -> Sentence {
         RefusedRequest::NotVoter => "refused-election",
     };
     tr!(message_id, node = language().who(node)).capital()
-}
-
-/// Whether a node has refused a vote or a pre-vote in a step, because it has recently heard from its leader.
-pub fn is_refusal_for_leader(trace: &[TraceEvent]) -> bool {
-    notes_of(trace).any(|note| note.ballot() == Some(Ballot::HasLeader))
 }

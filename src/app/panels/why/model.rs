@@ -57,18 +57,22 @@ fn run_version(session: &Session) -> (u32, usize) {
     (session.branch(), session.actions().len())
 }
 
+/// Ends the URL parameter if the user has moved away from the moment of the question, so that the run stays at its own.
+const STAY_SUFFIX: &str = "-stay";
+
 /// The topic and the position in a value of the URL parameter, such as `leader-71`.
 pub fn parse_question(text: &str) -> Option<(Topic, u64)> {
-    let (topic_name, position) = text.rsplit_once('-')?;
+    let (topic_name, position) = text.trim_end_matches(STAY_SUFFIX).rsplit_once('-')?;
     Topic::named_on_page(topic_name).zip(position.parse().ok())
 }
 
 impl WhyState {
     /// The value of the URL parameter.
-    pub fn url_parameter(&self) -> Option<String> {
-        self.explanation.as_ref().map(|explanation| {
-            format!("{}-{}", explanation.investigation.chain.topic.name(), explanation.inquiry.session().position())
-        })
+    pub fn url_parameter(&self, session: &Session) -> Option<String> {
+        let explanation = self.explanation.as_ref()?;
+        let position = explanation.inquiry.session().position();
+        let suffix = if position == session.position() { "" } else { STAY_SUFFIX };
+        Some(format!("{}-{position}{suffix}", explanation.investigation.chain.topic.name()))
     }
 
     /// Whether replays remain to be run, for which the page has to send [`WhyMsg::Continue`].
@@ -93,11 +97,13 @@ impl WhyState {
         Some(())
     }
 
-    /// Goes to the moment that a link asks about, and explains it. Returns false if there is no such question.
+    /// Explains the moment that a link asks about, and goes there unless the link says to stay. Returns false if there is
+    /// no such question.
     pub fn open_requested(&mut self, session: &mut Session) -> bool {
-        let Some((topic, step)) = self.requested_question.take().as_deref().and_then(parse_question) else {
-            return false;
-        };
+        let Some(parameter) = self.requested_question.take() else { return false };
+        let Some((topic, step)) = parse_question(&parameter) else { return false };
+        let mut copy = parameter.ends_with(STAY_SUFFIX).then(|| session.clone());
+        let session = copy.as_mut().unwrap_or(session);
         // A URL can name any position, so limit how far beyond the recorded run it can make the page simulate.
         let last_known_step = session.actions().last().map_or(0, |placed| placed.step).max(session.position());
         if step != session.position() && step <= last_known_step + crate::cause::EVENTS_MAX {

@@ -83,9 +83,8 @@ impl Page {
             Effect::SkipBeats => self.control().seek_to_chapter(),
             Effect::AskLive => {
                 let Some(sharing) = self.sharing().filter(|sharing| sharing.can_ask_live) else { return };
-                // The link opens one run, in the sandbox.
+                // The link opens in the sandbox.
                 self.move_election_to_sandbox(environment);
-                self.beside = None;
                 self.control().ask_live(sharing.route);
             }
             Effect::ShowLiveCode(is_shown) => {

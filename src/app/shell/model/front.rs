@@ -57,10 +57,15 @@ impl Page {
     fn shared_view(&self) -> Parameters {
         let mut view: Parameters = self.view_parameters().into_iter().collect();
         view.set("select", selection_parameter(self.context()));
-        view.set(WHY, self.panels.why.url_parameter());
+        view.set(WHY, self.why_parameter());
         view.set(NODE, self.context().viewer());
         view.set(TASKS, self.context().task_node_parameter());
+        self.add_panel_parameters(&mut view);
         view
+    }
+
+    pub(super) fn why_parameter(&self) -> Option<String> {
+        self.panels.why.url_parameter(self.runs.session()?)
     }
 
     /// The link that the *Share* panel offers.
@@ -97,6 +102,7 @@ impl Page {
     pub fn restore_view(&mut self, is_shared_run: bool, get_parameter: impl Fn(&str) -> Option<String>) {
         restore_view(&mut self.look, &mut self.protocol_view, is_shared_run, &get_parameter);
         self.panels.why.requested_question = get_parameter(WHY);
+        self.panels.linked.request(&get_parameter);
         self.control().go_to_walkthrough_step(get_parameter("step").and_then(|step| step.parse().ok()).unwrap_or(1));
         self.look.requested_viewer = get_parameter(NODE);
         // The sentence of a lesson to show, and where playback stops to answer a shared question.

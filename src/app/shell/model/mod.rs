@@ -9,6 +9,7 @@ mod election;
 pub mod embed;
 pub mod front;
 pub mod lessons;
+mod linked_panels;
 pub mod message;
 pub mod narrated;
 pub mod navigation;

@@ -12,6 +12,7 @@ use super::source::interface::{Side, Source};
 use crate::app::panels::protocol_view::model::url::restore_selection;
 use crate::app::stage::cluster::view::scene::Scene;
 use crate::app::stage::narration::model::hint::{Hint, hint};
+use crate::app::stage::narration::view::headline::headline;
 use crate::app::stage::run::model::comparison::ComparedRun;
 use crate::app::stage::run::model::protocol_view::Pane;
 use crate::app::stage::run::model::view_state::Overlay;
@@ -60,6 +61,12 @@ impl Page {
         let mut followed_hints = self.followed_hints;
         followed_hints.update(self.context());
         self.followed_hints = followed_hints;
+        if let Some(session) = self.runs.session()
+            && self.time.rests_at_headlines()
+            && self.context().shown_question().is_none()
+        {
+            self.time.rest_at_headline(headline(session).text.plain(session.names()));
+        }
         let redraw_us = self.source().next_change_us();
         self.time.redraw_us = redraw_us;
         if let Some((compared_run, scene)) = self.beside.as_mut().zip(compared_scene) {
@@ -84,14 +91,16 @@ impl Page {
         self.control().notice_end_of_watching();
         self.control().update_question_ending();
         self.control().notice_leaving_question();
+        self.sync_linked_panels();
         // A walkthrough that is waiting for its lessons to download does not show the requested run yet.
         let Some(session) = self.runs.session_mut().filter(|_| self.school.awaited_step().is_none()) else { return };
-        if let Some(selection_parameter) = self.protocol_view.requested_selection.take() {
-            restore_selection(&mut self.look, session, &selection_parameter);
-        }
         if self.panels.why.open_requested(session) {
             self.time.stop();
             self.look.show(Overlay::Why);
+        }
+        // Opening a panel clears the selection, so that comes last.
+        if let Some(selection_parameter) = self.protocol_view.requested_selection.take() {
+            restore_selection(&mut self.look, session, &selection_parameter);
         }
         self.panels.why.close_if_outdated(session, self.look.run_panel());
         if self.panels.why.explanation.is_none() && self.look.overlay() == Overlay::Why {

@@ -16,13 +16,14 @@ use crate::app::stage::cluster::view::bands::Band;
 use crate::app::stage::cluster::view::clients::NamedClient;
 use crate::app::stage::cluster::view::request_receipt::RequestReceipt;
 use crate::app::stage::cluster::view::scene::Scene;
+use crate::app::stage::narration::model::caption::note_text;
 use crate::app::stage::node_table::view::columns::LogSpace;
 use crate::app::stage::node_table::view::table::NodeTable;
 use crate::app::stage::node_table::view::width::TableWidth;
 use crate::app::stage::playback::model::moment::ExactMoment;
 use crate::app::stage::playback::model::player::PlaybackState;
 use crate::app::stage::run::model::context::RunContext;
-use crate::app::stage::run::model::ending::RunIdentity;
+use crate::app::stage::run::model::ending::{RunIdentity, is_note};
 use crate::app::stage::run::model::lesson_player::LessonPlayer;
 use crate::app::stage::run::model::live_question::LiveQuestion;
 use crate::app::stage::run::model::protocol_view::Pane;
@@ -154,8 +155,8 @@ pub struct Slide {
     pub table: Option<Rc<NodeTable>>,
 }
 
-/// The question that the user has typed, or else one that the run has yet to answer. It is moved to the present, so
-/// that every frame of a video asks it.
+/// The question or note that the user has typed, or else one that the run has yet to pass. It is moved to the present, so
+/// that every frame of a video has it.
 fn present_question(page: &Page, session: &Session) -> Option<LiveQuestion> {
     if page.school.course().is_some() {
         return None;
@@ -183,6 +184,12 @@ impl Slide {
         let Some(question) = present_question(page, page.session()?) else {
             return Self::in_context(page, page.context());
         };
+        if is_note(&question.chapter) {
+            let slide = Self::in_context(page, page.context())?;
+            let text =
+                SlideText { headline: note_text(&question.chapter), body: slide.text.headline, ..SlideText::default() };
+            return Some(Self { text, ..slide });
+        }
         let mut view_state = page.look.clone();
         view_state.live_question = Some(question);
         let unanswered = RunContext {

@@ -25,6 +25,7 @@ use crate::app::stage::callout::view::content::Callout;
 use crate::app::stage::chapter::model::card::title;
 use crate::app::stage::chapter::ui::show_card;
 use crate::app::stage::election;
+use crate::app::stage::narration::model::caption::note_text;
 use crate::app::stage::narration::ui::summary;
 use crate::app::stage::narration::view::summary::Narration;
 use crate::app::stage::run::model::effect::Effect;
@@ -70,7 +71,8 @@ fn card_or_narration(page: &Page, narration: &Rc<Narration>, callbacks: &Callbac
     }
     if let Some(card) = source.chapter_card(narration) {
         let assignment = card.lesson_id.as_ref().and_then(|lesson| claim_for_lesson(lesson, &Browser));
-        let can_hide_prose = page.choices.is_projector && (run.question().is_none() || page.school.course().is_some());
+        let can_hide_prose =
+            page.choices.is_projector && (run.shown_question().is_none() || page.school.course().is_some());
         let card = if can_hide_prose { card.for_presentation(page.look.hides_prose) } else { card };
         return Some(show_card(&card, definition, assignment.map(|(_, url)| url), &context));
     }
@@ -79,7 +81,15 @@ fn card_or_narration(page: &Page, narration: &Rc<Narration>, callbacks: &Callbac
     let offers_return_to_lesson = (browser::is_embedded() || page.choices.is_projector)
         && page.school.has_left()
         && !matches!(page.notice, Some(Notice::LessonOver | Notice::LeftLesson));
-    let texts = summary::Texts { title: title(run, session), hint: page.hint(), glossary_definition: definition };
+    let caption = source.caption();
+    let has_note = caption.as_ref().is_some_and(|caption| caption.is_note);
+    let texts = summary::Texts {
+        title: if has_note { label!("page-note") } else { title(run, session) },
+        caption,
+        differences: source.differences(),
+        hint: page.hint(),
+        glossary_definition: definition,
+    };
     Some(summary::panel(&context, source.controls(), narration, texts, offers_return_to_lesson, &callbacks.why))
 }
 
@@ -175,6 +185,7 @@ pub fn sidebar(
         panel => (Html::default(), panel, notice),
     };
     let panel_key = if inline_panel.is_some() { panel_key } else { String::new() };
+    let note_above_panel = page.context().shown_note().filter(|_| inline_panel.is_some()).map(note_text);
     let step_list = (inline_panel.is_none() && page.runs.progress().is_none()).then_some(step_list);
     let content = match (page.runs.progress(), page.runs.run()) {
         (Some(progress), _) => replay_progress(progress, &on_runs_msg),
@@ -206,6 +217,9 @@ pub fn sidebar(
                     }
                     if is_authoring && page.look.overlay() == Overlay::None {
                         { author_bar(&page.author, &page.lesson_tracker.units, can_add_step, &on_author_msg) }
+                    }
+                    if let Some(note) = note_above_panel {
+                        <p class="title asked">{ note }</p>
                     }
                     { content }
                     <p class="quotation spoken" data-announce="true">{ quotation }</p>

@@ -4,7 +4,7 @@
 use crate::app::common::ui::button::Button;
 use crate::app::common::view::wording::{self, language};
 use crate::app::panels::analysis::view::{Costs, costs};
-use crate::app::panels::branches::ui::comparison::headings;
+use crate::app::panels::branches::ui::comparison::run_names;
 use crate::app::stage::run::model::context::RunContext;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::view_state::ViewMsg;
@@ -29,7 +29,7 @@ pub fn tables(run: RunContext<'_>, session: &Session, on_effect: &Callback<Effec
             costs,
         }
     };
-    let (name, other_name) = headings(run).unwrap_or_default();
+    let [name, other_name] = run_names(run).unwrap_or_default();
     let mut columns = vec![column(session, name)];
     columns.extend(run.compared_run.map(|compared_run| column(compared_run.session(), other_name)));
     let first_column = &columns[0];

@@ -9,44 +9,40 @@ use crate::app::stage::cluster::ui::viewport::Viewport;
 use crate::app::stage::node_table::ui::legend::legend;
 use crate::app::stage::node_table::ui::table::Table;
 use crate::app::stage::node_table::view::table::NodeTable;
-use crate::app::stage::playback::model::player::TimeMsg;
 use crate::app::stage::run::model::branch_message::BranchMsg;
-use crate::app::stage::run::model::comparison::ComparisonTarget;
 use crate::app::stage::run::model::context::RunContext;
-use crate::app::stage::run::model::controls::Controls;
 use crate::app::stage::run::model::effect::Effect;
 use crate::label;
 use crate::raft::ReplicaSet;
-use crate::session::Session;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// The name of a branch, or its default name if it has none.
-pub fn branch_name(session: &Session, id: u32) -> String {
-    let branch = session.branches().into_iter().find(|branch| branch.id == id);
-    branch.map(|branch| branch.name).filter(|name| !name.is_empty()).unwrap_or_else(|| language().future(id))
+/// The names of the current run and the compared run, while two are shown side by side.
+pub fn run_names(run: RunContext<'_>) -> Option<[String; 2]> {
+    let names = run.compared_run?.names(run.session?);
+    Some(names.unwrap_or_else(|| [label!("viewpoint-left"), label!("viewpoint-right")]))
 }
 
-/// The headings of the current run and the compared run, while two are shown side by side.
-pub fn headings(run: RunContext<'_>) -> Option<(String, String)> {
-    let (compared_run, session) = (run.compared_run?, run.session?);
-    let protocol_name = |session: &Session| language().words_of(session.sim()).protocol.to_owned();
-    Some(match compared_run.which() {
-        _ if compared_run.is_from_lesson() => (label!("viewpoint-left"), label!("viewpoint-right")),
-        ComparisonTarget::Future(id) => (branch_name(session, session.branch()), branch_name(session, id)),
-        ComparisonTarget::Protocol => (protocol_name(session), protocol_name(compared_run.session())),
-    })
-}
-
-/// The heading above the current run during a comparison.
-pub fn current_heading(run: RunContext<'_>) -> Html {
-    let name = headings(run).map(|(current, _)| current);
+/// A screen reader announces a side's headline with its name.
+fn side_headline(name: &str, headline: Option<String>) -> Html {
     html! {
-        if let Some(name) = name {
-            <p class="comparison-heading">
-                <b>{ name }</b>
+        if let Some(headline) = headline {
+            <p class="side-headline" data-announce="true">
+                <span class="spoken">{ format!("{name}: ") }</span>
+                { headline }
             </p>
         }
+    }
+}
+
+/// The name and the headline of the current run during a comparison.
+pub fn current_heading(run: RunContext<'_>, headline: Option<String>) -> Html {
+    let Some([name, _]) = run_names(run) else { return html! {} };
+    html! {
+        <div class="comparison-heading">
+            <b>{ name.clone() }</b>
+            { side_headline(&name, headline) }
+        </div>
     }
 }
 
@@ -54,20 +50,17 @@ pub fn current_heading(run: RunContext<'_>) -> Html {
 pub fn compared_run_view(
     run: RunContext<'_>,
     viewport: &Viewport,
+    headline: Option<String>,
     table: Option<NodeTable>,
-    controls: Controls,
     pointed: ReplicaSet,
     on_effect: &Callback<Effect>,
 ) -> Html {
     let (Some(compared_run), Some(session)) = (run.compared_run, run.session) else { return html! {} };
-    let heading = headings(run).map_or_else(String::new, |(_, compared)| compared);
+    let [_, heading] = run_names(run).unwrap_or_default();
+    // The footer has the clock of the current run.
+    let compared_us = compared_run.session().playhead_us();
+    let has_own_clock = compared_us > session.playhead_us() && !compared_run.is_from_lesson();
     let on_close = on_effect.reform(|_: MouseEvent| Effect::Branches(BranchMsg::Compare(None)));
-    // *Go to first difference* is offered only for two branches of one run, which share a beginning.
-    let first_differing_step = session.first_difference(compared_run.session()).filter(|_| {
-        matches!(compared_run.which(), ComparisonTarget::Future(_))
-            && !compared_run.is_from_lesson()
-            && controls.has_first_difference_button
-    });
     let cluster_view = match &viewport.layout {
         Some(layout) => html! {
             <ClusterView
@@ -85,27 +78,21 @@ pub fn compared_run_view(
     };
     html! {
         <section class="comparison-stage" aria-label={heading.clone()}>
-            <p class="comparison-heading">
-                <b>{ heading }</b>
+            <div class="comparison-heading">
+                <b>{ heading.clone() }</b>
                 if compared_run.is_behind() {
                     <span class="note" data-announce="true">{ label!("panel-catching-up") }</span>
+                } else {
+                    { side_headline(&heading, headline) }
                 }
-                if let Some(step) = first_differing_step {
-                    <Button
-                        size={ButtonSize::Small}
-                        onclick={on_effect.reform(move |_: MouseEvent| Effect::Playback(TimeMsg::GoToStep(step + 1)))}
-                    >
-                        { label!("panel-go-to-first-difference") }
-                    </Button>
+                if has_own_clock {
+                    <span class="side-clock">{ language().time(compared_us) }</span>
                 }
                 if !compared_run.is_from_lesson() {
                     <Button size={ButtonSize::Small} onclick={on_close}>{ label!("panel-close") }</Button>
                 }
-            </p>
+            </div>
             { cluster_view }
-            if let Some(failure) = compared_run.failure_text(session) {
-                <p class="note failed-move" data-announce="true">{ failure }</p>
-            }
             if let Some(table) = table.map(Rc::new) {
                 <div class="panel">
                     <Table table={table.clone()} is_playing={run.is_moving} />

@@ -1,12 +1,11 @@
 //! The *Branches* panel. Acting in the past of a run starts a new branch, and keeps the old continuation. The panel
 //! lists the branches, and lets the user rename, open, compare and remove them.
 
-use super::comparison::branch_name;
 use crate::app::common::ui::button::Button;
 use crate::app::common::ui::text_field::Text;
 use crate::app::common::view::wording;
 use crate::app::stage::run::model::branch_message::BranchMsg;
-use crate::app::stage::run::model::comparison::ComparisonTarget;
+use crate::app::stage::run::model::comparison::{ComparisonTarget, branch_name};
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::ui::{PanelContext, close_panel_button};
 use crate::label;
@@ -61,9 +60,7 @@ fn branch_item(branch: &BranchView, &PanelContext { run, session, on_effect, .. 
 
 pub fn panel(context: &PanelContext<'_>) -> Html {
     let PanelContext { session, on_effect, .. } = *context;
-    let other_protocol_name = wording::language().words(session.base().protocol.family().other()).protocol;
     let on_redo = on_effect.reform(|_| Effect::Branches(BranchMsg::Redo));
-    let on_compare = on_effect.reform(|_| Effect::Branches(BranchMsg::Compare(Some(ComparisonTarget::Protocol))));
     html! {
         <section aria-label={label!("panel-branches")}>
             { close_panel_button(on_effect) }
@@ -75,11 +72,6 @@ pub fn panel(context: &PanelContext<'_>) -> Html {
                     <Button onclick={on_redo}>{ label!("panel-redo") }</Button>
                 </p>
             }
-            <p
-                class="do"
-            >
-                <Button onclick={on_compare}>{ label!("menu-compare-with", protocol = other_protocol_name) }</Button>
-            </p>
         </section>
     }
 }

@@ -96,7 +96,8 @@ fn collapsed_history(session: &Session) -> Html {
 fn expanded_history(run: RunContext<'_>, session: &Session, on_effect: &Callback<Effect>) -> (Html, Option<Html>) {
     let filter = &run.view_state.sieve;
     let is_filtered = *filter != EventFilter::default();
-    let future_row_count = if is_filtered && !run.has_open_question() { FUTURE_ROWS } else { 0 };
+    let future_row_count =
+        if is_filtered && !run.has_open_question() && !run.conceals_future() { FUTURE_ROWS } else { 0 };
     let lines = events(session, filter, PAST_ROWS, future_row_count);
     let (future, past) = lines.split_at(lines.partition_point(|line| line.is_ahead));
     let past_list = html! {

@@ -477,15 +477,3 @@ pub fn cluster(family: Family, nodes: u8, network: Network, seed: u64) -> Record
     }
     record.into_new_run()
 }
-
-/// The same cluster as a new run of another protocol. KRaft gets a dynamic quorum and bootstrap servers, without which
-/// no node could be added, unless the nodes have custom initial states (`starts`).
-pub(crate) fn with_protocol(base_run: &Run, family: Family) -> Run {
-    let mut run = base_run.under(family).into_new_run();
-    if let ProtocolSettings::KRaft(kraft) = &mut run.protocol
-        && run.starts.is_empty()
-    {
-        (kraft.voters_from, kraft.bootstrap) = (VoterSource::Log, Bootstrap::Voters);
-    }
-    run
-}

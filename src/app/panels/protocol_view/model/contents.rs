@@ -136,7 +136,8 @@ impl Contents {
         let has_open_question = run.has_open_question();
         let build_sequence = || {
             let session_until_now =
-                (has_open_question || run.lesson_player.unfinished_passage().is_some()).then(|| session.detached());
+                (has_open_question || run.conceals_future() || run.lesson_player.unfinished_passage().is_some())
+                    .then(|| session.detached());
             let event_count = run.protocol_view.event_count(widths.diagram_rem);
             sequence(session_until_now.as_ref().unwrap_or(session), event_count, run.view_state.hidden)
         };

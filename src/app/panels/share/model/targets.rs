@@ -4,10 +4,10 @@
 use super::endings::{AnswerPreview, EndingOption, ending_options};
 use super::links::with_question;
 use crate::app::common::model::fields::Fields;
-use crate::app::common::model::route::{BEAT, LessonLink, NODE, Parameters, Route, Subject, UNTIL, WHY};
+use crate::app::common::model::route::{BEAT, LessonLink, NODE, PANEL, Parameters, Route, Subject, UNTIL, WHY};
 use crate::app::stage::election::model::{election_fragment, is_by_hand};
 use crate::app::stage::run::model::context::RunContext;
-use crate::app::stage::run::model::ending::default_ending;
+use crate::app::stage::run::model::ending::{default_ending, is_note};
 use crate::label;
 use crate::lesson::Course;
 use crate::lesson::walkthrough::Walkthrough;
@@ -169,19 +169,26 @@ impl Shareable<'_> {
         sharing.route = Route { fragment: run.to_link(), view: self.view_parameters.clone(), ..Route::default() };
         let [question] = run.chapters.as_slice() else { return };
         sharing.can_ask_live = self.run.lesson_player.course().is_none();
-        let default_ending = default_ending(session, question.position);
+        if !is_note(question) && question.position == run.position {
+            // A panel would cover the question, and *Why?* could answer it.
+            sharing.route.view.take(WHY);
+            sharing.route.view.take(PANEL);
+        }
+        let default_ending = default_ending(session, question);
         // A question that the user passes on unchanged keeps the ending that its sender chose.
         let received_ending = view_state
             .question_ending
             .filter(|_| run.chapters == session.base().chapters)
-            .map(|ending| ending.position);
-        let proposed_ending = received_ending.unwrap_or(default_ending);
-        let endings = ending_options(session, question.position, [proposed_ending, default_ending, session.length()]);
+            .map(|ending| ending.position)
+            .filter(|&position| position > question.position);
+        let Some(proposed_ending) = received_ending.or(default_ending) else { return };
+        let extra_positions = [proposed_ending, session.length()].into_iter().chain(default_ending);
+        let endings = ending_options(session, question.position, extra_positions);
         let index_of = |position| endings.iter().position(|ending| ending.position == position);
         let chosen_index = fields.get(ENDING_FIELD).and_then(|text| index_of(text.parse().ok()?));
         sharing.ending_index = chosen_index.or_else(|| index_of(proposed_ending)).unwrap_or(0);
         let position = endings.get(sharing.ending_index).map(|ending| ending.position);
-        sharing.route.view.set(UNTIL, position.filter(|&position| position != default_ending));
+        sharing.route.view.set(UNTIL, position.filter(|&position| Some(position) != default_ending));
         sharing.answer = position.map(|position| AnswerPreview::at(session, question.position, position));
         sharing.endings = endings;
     }

@@ -103,7 +103,8 @@ impl App {
         let route = self.route();
         let election = self.page.runs.election().filter(|_| route.subject == Subject::Election);
         if let Some(session) = election {
-            let address = Route { fragment: election_fragment(session), ..route.clone() };
+            let fragment = self.watched_link().unwrap_or_else(|| election_fragment(session));
+            let address = Route { fragment, ..route.clone() };
             return Entry { address, route, needs_address: true, ..Entry::default() };
         }
         let own_run = self.own_run().filter(|_| !route.subject.is_practice());
@@ -146,6 +147,15 @@ impl App {
         self.is_run_from_fragment() && self.page.school.latest().is_none()
     }
 
+    /// During *Watch from the start*, the link to the shared moment. The moments on the way must not replace it.
+    fn watched_link(&self) -> Option<String> {
+        let (moment, session) = self.page.time.watched_moment().zip(self.page.session())?;
+        if self.shows_received_run() {
+            return Some(self.environment.route.fragment.clone());
+        }
+        Some(moment.opening(session.run()).to_link())
+    }
+
     /// A route that shows the current screen in a browser that lacks this one's storage: it has the run or the document
     /// in its fragment, and the selection in its query. `None` if `route` is to be used as it is.
     fn portable_route(&self, route: &Route) -> Option<Route> {
@@ -183,6 +193,9 @@ impl App {
             Some(_) => {}
             // The URL names a lesson that could not be loaded. It stays, because a reload may succeed.
             None if matches!(route.subject, Subject::Lesson(_)) && lesson_player.latest().is_none() => return None,
+            None if let Some(link) = self.watched_link() => {
+                (address.subject, address.fragment) = (Subject::Sandbox, link)
+            }
             // An untouched link keeps its fragment. Encoding the run again could change its format and its checksums.
             None if is_at_opened_moment(session) && self.shows_received_run() => address.subject = Subject::Sandbox,
             None => (address.subject, address.fragment) = (Subject::Sandbox, session.run().to_link()),

@@ -11,7 +11,9 @@
 use super::history::RouteCause;
 use super::{App, LessonDownload, PracticePage};
 use crate::app::common::model::environment::{PageEnvironment, Units};
-use crate::app::common::model::route::{BEAT, LessonLink, NODE, Parameters, Route, Screen, Subject, TASKS, WHY};
+use crate::app::common::model::route::{
+    BEAT, COMPARE, LessonLink, NODE, PANEL, Parameters, Route, Screen, Subject, TASKS, WHY,
+};
 use crate::app::panels::documents::model::state::EditorKind as DocumentKind;
 use crate::app::panels::protocol_view::model::url::ignored_parameters;
 use crate::app::places::assignments::model::pages::AssignmentPage;
@@ -87,7 +89,8 @@ impl App {
     pub(super) fn restore_view(&mut self, route: &Route) {
         // These parameters refer to a run. For a lesson they must wait, because its run has not loaded yet.
         let applies_now = |name: &str| {
-            ![WHY, NODE, TASKS, BEAT, "select"].contains(&name) || !matches!(route.subject, Subject::Lesson(_))
+            ![WHY, NODE, TASKS, BEAT, PANEL, COMPARE, "select"].contains(&name)
+                || !matches!(route.subject, Subject::Lesson(_))
         };
         self.page.restore_view(!route.fragment.is_empty(), |name| route.view.get(name).filter(|_| applies_now(name)));
         self.page.synchronise(&mut self.environment);

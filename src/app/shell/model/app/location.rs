@@ -75,12 +75,13 @@ impl App {
         let step_number = walkthrough_position.map(|(index, _)| lesson_player.awaited_step().unwrap_or(index) + 1);
         parameters.set("step", step_number.filter(|&step_number| step_number > 1));
         parameters.set(TASKS, page.context().task_node_parameter());
-        parameters.set(WHY, page.panels.why.url_parameter());
+        parameters.set(WHY, page.why_parameter());
         // The position at which the answer to a shared question stops playing.
         parameters.set(UNTIL, page.look.question_ending.and_then(Ending::until_parameter));
         // The URL names the node whose view is shown, unless the chapter selects that node anyway.
         let chapter_viewpoint = || page.context().references().and_then(|references| references.viewer);
         parameters.set(NODE, page.context().viewer().filter(|&node| chapter_viewpoint() != Some(node)));
+        page.add_panel_parameters(&mut parameters);
         parameters
     }
 

@@ -62,10 +62,15 @@ const fn fallback_route(history_entry: &Entry) -> &Route {
 impl App {
     /// The route with which the page loads. A stored run becomes the one that this tab opens.
     pub(super) fn first_route(history_entry: &Entry, environment: &mut dyn PageEnvironment) -> Route {
-        match StoredRun::of_entry(history_entry, environment) {
+        let mut route = match StoredRun::of_entry(history_entry, environment) {
             Some(stored_run) if store::select(&stored_run.id, environment) => stored_run.route,
             _ => fallback_route(history_entry).clone(),
+        };
+        // Only the address has the selection.
+        if route.subject == Subject::Sandbox {
+            route.view.set("select", history_entry.address.view.get("select"));
         }
+        route
     }
 
     /// Shows the entry to which the browser has moved.

@@ -12,6 +12,7 @@ use crate::app::stage::cluster::view::carried_entries::CarriedEntriesByMessage;
 use crate::app::stage::cluster::view::clients::NamedClient;
 use crate::app::stage::cluster::view::request_receipt::RequestReceipt;
 use crate::app::stage::cluster::view::scene::Scene;
+use crate::app::stage::narration::model::caption::Caption;
 use crate::app::stage::narration::view::summary::Narration;
 use crate::app::stage::node_table::view::table::NodeTable;
 use crate::app::stage::run::model::context::RunContext;
@@ -121,6 +122,21 @@ pub trait Source {
     }
 
     fn narration(&self) -> Option<Narration>;
+
+    /// The text that takes the place of the headline.
+    fn caption(&self) -> Option<Caption> {
+        None
+    }
+
+    /// The headline of each run in a comparison.
+    fn side_headlines(&self) -> Option<[String; 2]> {
+        None
+    }
+
+    /// The sentences on how a compared or repeated run goes differently.
+    fn differences(&self) -> Vec<String> {
+        Vec::new()
+    }
 
     /// The card with a lesson's current chapter. It is shown instead of the narration, and may quote it.
     fn chapter_card(&self, _narration: &Narration) -> Option<Card> {

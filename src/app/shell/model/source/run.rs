@@ -20,6 +20,8 @@ use crate::app::stage::cluster::view::request_receipt::RequestReceipt;
 use crate::app::stage::cluster::view::requests::{show_last_request, shown_receipt};
 use crate::app::stage::cluster::view::scene::{Scene, scene};
 use crate::app::stage::cluster::view::walls::{clear_old_crosses, finish_lost_arrows, keep_recent_drops};
+use crate::app::stage::narration::model::caption::{Caption, caption};
+use crate::app::stage::narration::model::differences::{differences, side_headlines};
 use crate::app::stage::narration::model::{idle_time, narrate};
 use crate::app::stage::narration::view::summary::Narration;
 use crate::app::stage::node_table::view::run::{TableOptions, node_table};
@@ -198,6 +200,18 @@ impl Source for RunSource<'_> {
         narrate(self.context)
     }
 
+    fn caption(&self) -> Option<Caption> {
+        caption(self.context)
+    }
+
+    fn side_headlines(&self) -> Option<[String; 2]> {
+        side_headlines(self.context)
+    }
+
+    fn differences(&self) -> Vec<String> {
+        differences(self.context)
+    }
+
     fn chapter_card(&self, narration: &Narration) -> Option<Card> {
         card(self.context, narration)
     }
@@ -212,7 +226,11 @@ impl Source for RunSource<'_> {
         } else {
             Arc::default()
         };
-        Some(Timeline::of_run(session, moves, /* hides_future */ course.is_some()))
+        Some(Timeline::of_run(
+            session,
+            moves,
+            /* hides_future */ course.is_some() || self.context.conceals_future(),
+        ))
     }
 
     /// Only the sandbox's simple view lists the steps. The protocol view (`is_close`) has its own list of events.
@@ -225,7 +243,8 @@ impl Source for RunSource<'_> {
         }
         // A wave ends with whichever message was due last, which is rarely worth a row.
         let has_last_event = !context.playback.is_going() && !context.playback.is_after_wave;
-        let filter = StepFilter { has_last_event, has_future: !context.withholds_controls() };
+        let filter =
+            StepFilter { has_last_event, has_future: !context.withholds_controls() && !context.conceals_future() };
         let idle_name = idle_time(context).map(|duration| label!("step-idle", duration = duration));
         let steps = self.shown_steps.list_with(session, self.run_generation, filter, idle_name);
         let moves = self.named_moves.of(session, self.run_generation);

@@ -1,7 +1,7 @@
 //! The executor picture in whole visits.
 
 use super::tab::BrowserTab;
-use crate::app::panels::new_cluster::model::settings::with_protocol;
+use crate::app::common::view::options::with_protocol;
 use crate::app::panels::protocol_view::model::workspace::Arrangement;
 use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::model::places::{NavigationMsg, Place};

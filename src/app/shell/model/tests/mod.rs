@@ -30,6 +30,7 @@ mod replaced_runs;
 mod rhythm;
 mod routes;
 mod sandbox;
+mod shared_screens;
 mod skips;
 mod story;
 mod story_attacks;

@@ -46,7 +46,7 @@ fn an_explanation_stays_while_its_events_are_visited_and_its_link_restores_it() 
         (session(&page).position(), &page.explanation().unwrap().investigation.chain),
         (chain.links[0].step, &chain)
     );
-    assert_eq!(page.panels.why.url_parameter().as_deref(), Some("commit-71"));
+    assert_eq!(page.why_parameter().as_deref(), Some("commit-71-stay"));
     assert_eq!(open(Some("commit-71")).explanation().unwrap().investigation.chain, chain);
     for text in ["", "commit", "nonsense-71", "commit--1"] {
         assert!(open(Some(text)).explanation().is_none(), "{text}");

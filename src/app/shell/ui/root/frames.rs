@@ -119,9 +119,9 @@ impl Root {
         let callout = self.app.page().callout.as_ref().zip(self.main_viewport.layout.as_ref());
         self.bubble = callout
             .and_then(|(callout, layout)| place_bubble(callout, scene, layout, &self.main_viewport.motion.arrows()));
-        if let Some(scene) = self.app.page().compared_scene() {
+        if let Some((compared_run, scene)) = self.app.page().beside.as_ref().zip(self.app.page().compared_scene()) {
             self.compared_viewport.details.is_playing = self.main_viewport.details.is_playing;
-            self.compared_viewport.lay_out(scene, playhead_us, &[]);
+            self.compared_viewport.lay_out(scene, compared_run.session().playhead_us(), &[]);
         }
         self.slide = Slide::of(self.app.page()).map(|slide| SlideView::new(slide, self.slide.take(), playhead_us));
         set_visible_terms(self.terms_on_screen());

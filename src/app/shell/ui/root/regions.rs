@@ -74,6 +74,7 @@ impl Root {
         let clients_with_receipts = self.main_viewport.clients.iter().filter(|client| !client.receipts.is_empty());
         let client_descriptions = clients_with_receipts.map(|client| html! { <p>{ client.description() }</p> });
         let compared_table = table_width_rem.and_then(|width_rem| source.compared_table(width_rem));
+        let [headline, compared_headline] = source.side_headlines().map(|texts| texts.map(Some)).unwrap_or_default();
         let referenced = match run.references() {
             Some(references) => references.nodes,
             None => run.protocol_view.task_node.into_iter().collect(),
@@ -105,9 +106,9 @@ impl Root {
                 if !self.main_viewport.clients.is_empty() {
                     <div class="spoken receipts" data-announce="true">{ for client_descriptions }</div>
                 }
-                { comparison::current_heading(run) }
+                { comparison::current_heading(run, headline) }
                 { comparison::compared_run_view(
-                    run, &self.compared_viewport, compared_table, source.controls(), self.pointed_nodes, on_effect,
+                    run, &self.compared_viewport, compared_headline, compared_table, self.pointed_nodes, on_effect,
                 ) }
             </>
         }

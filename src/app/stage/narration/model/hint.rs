@@ -51,6 +51,9 @@ fn usage(run: RunContext<'_>, controls: Controls, followed: FollowedHints) -> Op
     if run.playback.is_going() || run.view_state.is_close || run.is_at_question_ending() || run.is_at_start() {
         return None;
     }
+    if run.shown_note().is_some() || run.compared_run.is_some() {
+        return None;
+    }
     if session.sim().flights().next().is_some() {
         let label_id = if controls.has_round_buttons { "bulk-invitation" } else { "inspector-invitation" };
         return (!followed.has_handled_message).then(|| label!(label_id));

@@ -1,6 +1,8 @@
 //! Adapts the [narration](crate::app::stage::narration) to what the user is doing: making a move, stepping, using the
 //! protocol view, or viewing the answer to a question in a link.
 
+pub mod caption;
+pub mod differences;
 pub mod hint;
 
 use crate::app::common::view::inputs::as_if_scheduled;

@@ -5,6 +5,7 @@ use crate::app::common::ui::button::{Button, ButtonKind};
 use crate::app::common::ui::recap::recap_list;
 use crate::app::common::ui::sentence::{SentenceMsg, render_sentence};
 use crate::app::common::view::wording::language;
+use crate::app::stage::narration::model::caption::Caption;
 use crate::app::stage::narration::model::hint::Hint;
 use crate::app::stage::narration::model::{answered_results, spoken_move};
 use crate::app::stage::narration::view::summary;
@@ -20,11 +21,18 @@ use crate::raft::TimerKind;
 use crate::session::Edit;
 use crate::sim::{Command, EventName};
 use std::rc::Rc;
+use unicode_width::UnicodeWidthStr;
 use yew::prelude::*;
+
+/// A wider caption is set in smaller type.
+const LARGE_CAPTION_WIDTH_MAX: usize = 100;
 
 #[derive(Clone, PartialEq, Properties)]
 pub struct NarrationPanelProps {
     pub title: String,
+    pub caption: Option<Caption>,
+    /// Whether the sentence below the headline is shown. A caption leaves it out, except in the protocol view.
+    pub has_line: bool,
     pub narration: Rc<summary::Narration>,
     /// The names of the nodes, by id.
     pub node_names: Rc<[String]>,
@@ -43,8 +51,12 @@ pub struct NarrationPanelProps {
     pub watch_button: Option<ButtonKind>,
     /// Whether an event has happened, so that *Why?* has something to explain.
     pub has_past_events: bool,
-    /// Whether the run came with a question, to which the user can return.
-    pub has_question: bool,
+    /// The label of the button that returns to the run's question or note, if it is offered.
+    pub return_label: Option<String>,
+    /// Whether a result follows the note on screen.
+    pub has_result_ahead: bool,
+    /// Whether that note is being shown to a class, with a QR code.
+    pub is_live_note: bool,
     /// Whether the run has stopped at the answer to that question.
     pub is_at_answer: bool,
     /// What has happened between the question and that answer.
@@ -55,8 +67,12 @@ pub struct NarrationPanelProps {
     pub has_paused_lesson: bool,
     /// The label of the *Undo* button, if there is an edit to undo.
     pub undo_label: Option<String>,
-    /// If the run has just been repeated with another option: the sentences about how it differs.
-    pub option_change: Option<Vec<String>>,
+    /// The sentences on how a compared or repeated run goes differently.
+    pub differences: Vec<String>,
+    /// The position after the first event in which two compared branches differ.
+    pub parting_position: Option<u64>,
+    /// Whether the run has just been repeated with other options.
+    pub has_original_run: bool,
     pub on_effect: Callback<Effect>,
     pub on_sentence: Callback<SentenceMsg>,
     pub on_why: Callback<()>,
@@ -77,13 +93,28 @@ pub fn NarrationPanel(props: &NarrationPanelProps) -> Html {
         Some(Hint::Usage(usage)) => (None, Some(usage.clone())),
         None => (None, None),
     };
+    let alarm = violation_step.map(|_| "alarm");
+    let heading = match &props.caption {
+        None => html! {
+            <h1 class={classes!("headline", alarm)} tabindex="-1" data-announce="true">{ render(&narration.headline) }</h1>
+        },
+        Some(Caption { text, is_note, has_headline }) => {
+            let size = (text.width() > LARGE_CAPTION_WIDTH_MAX).then_some("long");
+            html! {
+                <>
+                    <h1 class={classes!("headline", if *is_note { "caption" } else { "run-names" }, size)} tabindex="-1" data-announce="true">{ text.clone() }</h1>
+                    if *has_headline {
+                        <p class={classes!("says", "result", alarm)} data-announce="true">{ render(&narration.headline) }</p>
+                    }
+                </>
+            }
+        }
+    };
     html! {
         <>
-            <p class={classes!("title", props.has_question.then_some("asked"))}>{ props.title.clone() }</p>
+            <p class={classes!("title", props.return_label.as_ref().map(|_| "asked"))}>{ props.title.clone() }</p>
             <p class="spoken" data-announce="true">{ props.spoken_move.clone() }</p>
-            <h1 class={classes!("headline", violation_step.map(|_| "alarm"))} tabindex="-1" data-announce="true">
-                { render(&narration.headline) }
-            </h1>
+            { heading }
             if let Some(step) = violation_step.filter(|_| !is_at_violation) {
                 <p class="do">
                     <Button onclick={on_effect.reform(move |_| Effect::Playback(TimeMsg::GoToStep(step)))}>
@@ -95,11 +126,13 @@ pub fn NarrationPanel(props: &NarrationPanelProps) -> Html {
                 class="says"
                 data-announce={announces_line.to_string()}
             >
-                { render(narration.line()) }
+                if props.has_line {
+                    { render(narration.line()) }
+                }
             </p>
             { recap_list(&props.results, label!("answer-results")) }
-            { for props.option_change.iter().flatten().map(|text| html! {
-                <p class="says option-change" data-announce="true">{ text.clone() }</p>
+            { for props.differences.iter().map(|text| html! {
+                <p class="says difference" data-announce="true">{ text.clone() }</p>
             }) }
             if let Some(glossary_definition) = &props.glossary_definition {
                 <p class="note" data-announce="true">{ glossary_definition.clone() }</p>
@@ -108,7 +141,7 @@ pub fn NarrationPanel(props: &NarrationPanelProps) -> Html {
                 class="do"
             >
                 if let Some(kind) = props.watch_button {
-                    <Button {kind} onclick={on_effect.reform(|_| Effect::WatchFromStart)}>
+                    <Button {kind} class="watch" onclick={on_effect.reform(|_| Effect::WatchFromStart)}>
                         { label!("page-watch") }
                     </Button>
                 } else if props.is_at_start {
@@ -124,17 +157,28 @@ pub fn NarrationPanel(props: &NarrationPanelProps) -> Html {
                         { label!("page-why") }
                     </Button>
                 }
-                if props.has_question {
-                    <Button onclick={on_effect.reform(|_| Effect::BackToQuestion)}>
-                        { label!("page-back-to-the-question") }
+                if let Some(position) = props.parting_position {
+                    <Button onclick={on_effect.reform(move |_| Effect::Playback(TimeMsg::GoToStep(position)))}>
+                        { label!("panel-go-to-first-difference") }
                     </Button>
+                }
+                if props.has_result_ahead {
+                    <Button onclick={on_effect.reform(|_| Effect::Lesson(LessonMsg::Answer(None)))}>
+                        { label!("lessons-see-what-happens") }
+                    </Button>
+                }
+                if let Some(text) = &props.return_label {
+                    <Button onclick={on_effect.reform(|_| Effect::BackToQuestion)}>{ text.clone() }</Button>
                 }
                 if props.is_at_answer || props.withholds_controls {
                     <Button onclick={on_effect.reform(|_| Effect::Playback(TimeMsg::PlayPause))}>
                         { if *is_playing { label!("page-pause") } else { label!("page-continue") } }
                     </Button>
                 }
-                if props.option_change.is_some() {
+                if props.is_live_note {
+                    <Button onclick={on_effect.reform(|_| Effect::ShowLiveCode(true))}>{ label!("qr-show") }</Button>
+                    <Button onclick={on_effect.reform(|_| Effect::CloseLiveQuestion)}>{ label!("qr-close") }</Button>
+                } else if props.has_original_run {
                     <Button class="undo" onclick={on_effect.reform(|_| Effect::Runs(RunsMsg::Back))}>
                         { label!("option-undo") }
                     </Button>
@@ -160,6 +204,8 @@ pub fn NarrationPanel(props: &NarrationPanelProps) -> Html {
 /// The texts around the narration.
 pub struct Texts {
     pub title: String,
+    pub caption: Option<Caption>,
+    pub differences: Vec<String>,
     pub hint: Option<Hint>,
     pub glossary_definition: Option<String>,
 }
@@ -169,7 +215,7 @@ pub fn panel(
     &PanelContext { run, session, on_effect, on_sentence }: &PanelContext<'_>,
     controls: Controls,
     narration: &Rc<summary::Narration>,
-    Texts { title, hint, glossary_definition }: Texts,
+    Texts { title, caption, differences, hint, glossary_definition }: Texts,
     has_paused_lesson: bool,
     on_why: &Callback<()>,
 ) -> Html {
@@ -185,8 +231,14 @@ pub fn panel(
 
     let is_at_answer = has_buttons && run.is_at_question_ending();
     let is_protocol_view = run.view_state.is_close;
+    let return_label_id = if run.has_note() { "page-back-to-the-note" } else { "page-back-to-the-question" };
+    let is_at_note = has_buttons && run.shown_note().is_some();
     html! {
         <NarrationPanel
+            has_line={caption.is_none() || is_protocol_view}
+            {caption}
+            {differences}
+            parting_position={run.compared_run.and_then(|other| other.parting_position(session)).filter(|_| controls.has_first_difference_button)}
             spoken_move={spoken_move(run)}
             has_callout={run.callout.is_some()}
             {hint}
@@ -200,11 +252,13 @@ pub fn panel(
             has_past_events={has_buttons && session.position() > 0}
             {undo_label}
             {has_paused_lesson}
-            has_question={has_buttons && run.can_return_to_question()}
+            return_label={(has_buttons && run.can_return_to_question()).then(|| label!(return_label_id))}
+            has_result_ahead={is_at_note && run.question_ending_ahead().is_some()}
+            is_live_note={is_at_note && run.live_route().is_some()}
             {is_at_answer}
             results={if is_at_answer { answered_results(run) } else { Vec::new() }}
             withholds_controls={run.withholds_controls()}
-            option_change={run.toolbar.option_change.clone().filter(|_| has_buttons)}
+            has_original_run={has_buttons && run.toolbar.option_change.is_some()}
             on_effect={on_effect.clone()}
             on_sentence={on_sentence.clone()}
             on_why={on_why.clone()}

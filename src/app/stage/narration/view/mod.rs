@@ -6,6 +6,7 @@ pub(crate) mod answer;
 pub(crate) mod brief;
 mod catch_up;
 pub(crate) mod defeat;
+pub(crate) mod deviations;
 mod disks;
 mod election;
 pub(crate) mod headline;

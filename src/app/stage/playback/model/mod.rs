@@ -13,3 +13,4 @@ pub mod round;
 mod skip;
 pub mod speed;
 mod stepping;
+mod watching;

@@ -21,6 +21,17 @@ impl ExactMoment {
         Self { position: run.position, tasks: run.tasks, playhead_us: run.playhead_us }
     }
 
+    /// The moment just after an event.
+    pub const fn after_event(position: u64) -> Self {
+        Self { position, tasks: 0, playhead_us: 0 }
+    }
+
+    /// The same run, opening at this moment.
+    pub fn opening(self, mut run: Run) -> Run {
+        (run.position, run.tasks, run.playhead_us, run.digest) = (self.position, self.tasks, self.playhead_us, None);
+        run
+    }
+
     pub fn visit(self, session: &mut Session) {
         session.seek_task(self.position, self.tasks);
         session.set_playhead(self.playhead_us);

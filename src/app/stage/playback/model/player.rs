@@ -11,8 +11,9 @@ use super::next_task::TaskMoves;
 use super::recorded::{RecordedMove, TravellingWave, actions_ahead};
 use super::round::Round;
 use super::skip::{Skip, SkipFailure, Target};
-use super::speed::{TICK_MAX_MS, adaptive_speed, change_pause_ms, reading_ms_for_words, to_f64};
+use super::speed::{TICK_MAX_MS, adaptive_speed, change_pause_ms, reading_ms, reading_ms_for_words, to_f64};
 use super::stepping::{step_back, step_back_over_repeats, step_forward, step_over_repeats};
+use super::watching::Watching;
 use crate::app::common::view::changes::change_at;
 use crate::app::common::view::observation::{is_event_of, previous_event_position};
 use crate::app::stage::cluster::view::scene::Scene;
@@ -171,8 +172,8 @@ pub struct PlaybackState {
     pub(crate) shows_moves: bool,
     /// The recorded deliveries that playback is about to make.
     recorded_wave: Option<TravellingWave>,
-    /// Where *Watch from the start* ends. Pausing on the way does not change that.
-    watched_moment: Option<ExactMoment>,
+    /// Set during *Watch from the start*, even while that is paused.
+    watching: Option<Watching>,
     pub(crate) task_moves: TaskMoves,
 }
 
@@ -292,8 +293,8 @@ impl PlaybackState {
         self.look_first();
     }
 
-    /// Plays up to a moment that lies ahead. Only a long time without a move is fast-forwarded.
-    pub(crate) const fn watch_until(&mut self, moment: ExactMoment) {
+    /// Plays up to a moment that lies ahead, and [skips no result](super::watching).
+    pub(crate) fn watch_until(&mut self, moment: ExactMoment) {
         self.play();
         self.drive = Drive::PlayingTo(Destination {
             position: moment.position,
@@ -301,16 +302,29 @@ impl PlaybackState {
             played_ms: 0.0,
             has_few_moves: true,
         });
-        self.watched_moment = Some(moment);
+        self.watching = Some(Watching::until(moment));
     }
 
-    pub(crate) const fn watched_moment(&self) -> Option<ExactMoment> {
-        self.watched_moment
+    pub(crate) fn watched_moment(&self) -> Option<ExactMoment> {
+        self.watching.as_ref().map(|watching| watching.moment)
     }
 
-    pub(crate) const fn end_watching(&mut self) {
-        if self.watched_moment.take().is_some() && matches!(self.drive, Drive::PlayingTo(_)) {
+    pub(crate) fn end_watching(&mut self) {
+        if self.watching.take().is_some() && matches!(self.drive, Drive::PlayingTo(_)) {
             self.stop();
+        }
+    }
+
+    /// Whether each new headline gets time to be read.
+    pub(crate) const fn rests_at_headlines(&self) -> bool {
+        self.watching.is_some() && matches!(self.drive, Drive::PlayingTo(_)) && !self.is_fast()
+    }
+
+    /// Pauses long enough to read the headline on screen, if it is a new one.
+    pub(crate) fn rest_at_headline(&mut self, headline: String) {
+        if let Some(watching) = self.watching.as_mut().filter(|watching| watching.headline != headline) {
+            self.pause_left_ms = self.pause_left_ms.max(reading_ms(&headline));
+            watching.headline = headline;
         }
     }
 
@@ -418,8 +432,13 @@ impl PlaybackState {
             && self.callout_pauses.pause_position.is_none()
             && self.recorded_wave.is_none()
         {
-            destination.played_ms += elapsed_ms;
-            destination.is_far |= destination.played_ms > FAST_FORWARD_AFTER_MS;
+            match &mut self.watching {
+                Some(watching) => watching.pass_time((elapsed_ms - self.pause_left_ms).max(0.0), session),
+                None => {
+                    destination.played_ms += elapsed_ms;
+                    destination.is_far |= destination.played_ms > FAST_FORWARD_AFTER_MS;
+                }
+            }
         }
         let mut result = FrameResult::default();
         let mut frame_left_ms = elapsed_ms.min(TICK_MAX_MS);
@@ -479,7 +498,8 @@ impl PlaybackState {
             self.recorded_wave = None;
             result.has_stepped |= self.play_step(session, recorded_move, word_count);
             step_count += 1;
-            if step_count >= STEPS_PER_TICK {
+            // The headline is known only after the frame, and another step could replace it unseen.
+            if step_count >= STEPS_PER_TICK || self.rests_at_headlines() {
                 break;
             }
         }
@@ -515,10 +535,13 @@ impl PlaybackState {
             // Rebuild the state before the last event, so that the paused view can show what changed.
             session.look_back();
             self.stop();
-            if let Some(moment) = self.watched_moment.take_if(|moment| moment.position == session.position()) {
-                moment.visit(session);
+            if let Some(watching) = self.watching.take_if(|watching| watching.moment.position == session.position()) {
+                watching.moment.visit(session);
             }
             return true;
+        }
+        if let Some(watching) = &mut self.watching {
+            watching.notice_steps(session, start);
         }
         if let Some(node) = self.viewer {
             self.pause_left_ms =
@@ -541,10 +564,6 @@ impl PlaybackState {
         self.pause_left_ms = self.pause_left_ms.max(rest_ms).max(reading_ms);
         self.speed_us_per_ms = 0.0;
         if let Drive::PlayingTo(destination) = &mut self.drive {
-            if self.watched_moment.is_some() {
-                destination.is_far = false;
-                destination.played_ms = 0.0;
-            }
             destination.played_ms -= self.pause_left_ms;
         }
     }
@@ -565,7 +584,11 @@ impl PlaybackState {
     }
 
     const fn is_fast(&self) -> bool {
-        let is_far = matches!(self.drive, Drive::PlayingTo(Destination { is_far: true, .. }));
+        let is_far = match (self.drive, &self.watching) {
+            (Drive::PlayingTo(_), Some(watching)) => watching.is_hurrying,
+            (Drive::PlayingTo(destination), None) => destination.is_far,
+            _ => false,
+        };
         matches!(self.pace, Pace::Fast) || is_far && !self.forbids_fast_forward
     }
 

@@ -8,16 +8,13 @@ use super::membership::Membership;
 use crate::app::common::view::wording;
 use crate::explain::stall::{Cause, without_quorum};
 use crate::label;
-use crate::moves::round::wave;
-use crate::raft::{MemberChange, REPLICAS_MAX, Replica, ReplicaId, ReplicaSet};
+use crate::moves::side_effects::catch_up;
+use crate::raft::{MemberChange, REPLICAS_MAX, ReplicaSet};
 use crate::requests::{Request, open_requests};
 use crate::session::{ActError, Session};
-use crate::sim::{Command, EventName};
 
 /// The most events, over all branches, that can be replayed to reserve a node without freezing the page.
 const REPLAYED_EVENTS_MAX: u64 = 1_000_000;
-/// The most messages with which a new KRaft node catches up.
-const CATCH_UP_MESSAGES_MAX: usize = 200;
 
 /// Why no further node can be started now.
 pub(super) fn obstacle_to_start(session: &Session) -> Option<String> {
@@ -57,24 +54,6 @@ pub(super) fn obstacle(session: &Session) -> Option<String> {
         Some(_) => return None,
     };
     Some(label!(label_id))
-}
-
-/// Delivers only the messages of a new KRaft node, until the leader knows that it has the whole log. A KRaft leader
-/// rejects a new voter that is behind, whereas a Raft leader brings it up to date.
-fn catch_up(session: &mut Session, leader: ReplicaId, node: ReplicaId) -> Result<(), ActError> {
-    for _ in 0..CATCH_UP_MESSAGES_MAX {
-        let sim = session.sim();
-        let Some(replica) = sim.replica(leader) else { break };
-        let peers = replica.peers().unwrap_or_default();
-        let has_caught_up =
-            peers.iter().any(|peer| peer.id == node && peer.matched >= Some(replica.log().end_offset()));
-        let is_own = |delivery: &Command| matches!(*delivery, Command::RunNow { event: EventName::Delivery { from, to, .. } } if from == node || to == node);
-        match wave(sim).into_iter().find(is_own) {
-            Some(delivery) if !has_caught_up => session.perform_without_undo(delivery)?,
-            _ => break,
-        }
-    }
-    Ok(())
 }
 
 /// Starts a node and requests the change, as one edit.

@@ -3,11 +3,17 @@
 //! The user can compare with another branch (an alternative history of the same run), or with the other protocol (Raft
 //! or KRaft) under the same seed and moves. A lesson can also supply the second run itself.
 
-use super::repetition::{describe_failures, follow};
+use super::compared_link::branch_value;
+use crate::app::common::model::route::COMPARED_PROTOCOL;
+use crate::app::common::view::options::with_protocol;
+use crate::app::common::view::wording::language;
 use crate::app::stage::cluster::view::scene::{Scene, scene};
 use crate::executor::NEVER;
-use crate::moves::Repetition;
+use crate::moves::{Deviation, Rerun};
+use crate::raft::{ReplicaId, ReplicaSet};
+use crate::scenario::Run;
 use crate::session::Session;
+use crate::sim::{Action, Command};
 
 /// The most steps that the second run takes in one call, so that the page stays responsive.
 const STEPS_PER_CALL: u32 = 2_000;
@@ -25,13 +31,37 @@ pub enum ComparisonTarget {
     Protocol,
 }
 
+/// The name of a branch, or its default name if it has none.
+pub(crate) fn branch_name(session: &Session, id: u32) -> String {
+    let branch = session.branches().into_iter().find(|branch| branch.id == id);
+    branch.map(|branch| branch.name).filter(|name| !name.is_empty()).unwrap_or_else(|| language().future(id))
+}
+
+/// The cluster of a run under the other protocol. KRaft gets a dynamic quorum only if the run needs one.
+fn other_protocol_settings(session: &Session) -> Run {
+    let (base, family) = (session.base(), session.base().protocol.family().other());
+    let all_nodes: ReplicaSet = (0..base.replicas).map(ReplicaId).collect();
+    let spare_nodes = all_nodes.without(base.protocol.voters(base.replicas).all());
+    let planned_actions = session.scheduled().iter().map(|plan| plan.command);
+    let mut actions = session.actions().iter().map(|action| action.command).chain(planned_actions);
+    let needs_dynamic_quorum = !spare_nodes.is_empty()
+        || base.extensions.reserve_nodes > 0
+        || actions.any(|action| matches!(action, Action::Command(Command::ChangeMembers { .. })));
+    let mut settings =
+        if needs_dynamic_quorum { with_protocol(base, family) } else { base.under(family).into_new_run() };
+    settings.protocol.set_non_voters(spare_nodes);
+    settings
+}
+
 /// A second run, shown side by side with the current one.
 #[derive(Clone, Debug)]
 pub struct ComparedRun {
     target: ComparisonTarget,
     session: Box<Session>,
     /// Makes the moves of the current run under the other protocol.
-    repetition: Option<Repetition>,
+    rerun: Option<Rerun>,
+    /// The value of the URL parameter that opens this comparison.
+    url_parameter: Option<String>,
     scene: Scene,
     /// Whether it has yet to catch up with the current run.
     is_behind: bool,
@@ -44,12 +74,15 @@ impl ComparedRun {
     #[must_use]
     pub fn new(session: &Session, target: ComparisonTarget) -> Option<Self> {
         let mut compared_run = match target {
-            ComparisonTarget::Future(id) => Self::from_session(session.beside(id)?, target),
-            ComparisonTarget::Protocol => {
-                let settings = session.base().under(session.base().protocol.family().other()).into_new_run();
-                let repetition = Some(Repetition::under_other_rules(session));
-                Self { repetition, ..Self::from_session(Session::from_run(settings).ok()?, target) }
+            ComparisonTarget::Future(id) => {
+                let branch = session.beside(id)?;
+                Self { url_parameter: branch_value(&branch), ..Self::from_session(branch, target) }
             }
+            ComparisonTarget::Protocol => Self {
+                rerun: Some(Rerun::of(session)),
+                url_parameter: Some(COMPARED_PROTOCOL.to_owned()),
+                ..Self::from_session(Session::from_run(other_protocol_settings(session)).ok()?, target)
+            },
         };
         compared_run.keep_up_with(session);
         compared_run.scene = compared_run.cluster_scene();
@@ -66,7 +99,8 @@ impl ComparedRun {
             target,
             scene: scene(&compared_session),
             session: Box::new(compared_session),
-            repetition: None,
+            rerun: None,
+            url_parameter: None,
             is_behind: false,
             is_from_lesson: false,
         }
@@ -74,6 +108,28 @@ impl ComparedRun {
 
     pub(crate) const fn is_from_lesson(&self) -> bool {
         self.is_from_lesson
+    }
+
+    pub(crate) fn url_parameter(&self) -> Option<&str> {
+        self.url_parameter.as_deref()
+    }
+
+    /// The names of the current run and of this one, unless a lesson has supplied it.
+    pub(crate) fn names(&self, session: &Session) -> Option<[String; 2]> {
+        let protocol_name = |session: &Session| language().words_of(session.sim()).protocol.to_owned();
+        match self.target {
+            _ if self.is_from_lesson => None,
+            ComparisonTarget::Future(id) => Some([session.branch(), id].map(|id| branch_name(session, id))),
+            ComparisonTarget::Protocol => Some([session, &self.session].map(protocol_name)),
+        }
+    }
+
+    /// The position after the first event in which this run and `session` differ, if they are two branches of one run.
+    pub(crate) fn parting_position(&self, session: &Session) -> Option<u64> {
+        if self.is_from_lesson || self.target == ComparisonTarget::Protocol {
+            return None;
+        }
+        Some(session.first_difference(&self.session)? + 1)
     }
 
     /// The branch or protocol that is being compared.
@@ -121,13 +177,16 @@ impl ComparedRun {
 
     /// Moves towards the moment of `session`, and leaves the scene to the caller.
     pub(crate) fn keep_up_with(&mut self, session: &Session) {
+        if self.rerun.as_ref().is_some_and(|rerun| rerun.is_outdated(session)) {
+            return self.renew(session);
+        }
         let at_us = session.playhead_us();
         self.advance_to(session.position(), at_us);
         // The time does not tell the moves of one instant apart, so two branches go through those step by step.
         let next_action = |run: &Session| {
             run.actions().iter().find(|action| action.step >= session.position() && action.at_us == at_us).copied()
         };
-        if self.repetition.is_none()
+        if self.rerun.is_none()
             && !self.is_from_lesson
             && !self.is_behind
             && next_action(session).is_some()
@@ -138,18 +197,20 @@ impl ComparedRun {
         }
     }
 
-    /// Says which move in the past of `session` could not be made under the other protocol, and why.
-    pub(crate) fn failure_text(&self, session: &Session) -> Option<String> {
-        let failures = self.repetition.as_ref()?.failures();
-        let past_count = failures.partition_point(|failure| {
-            failure.action.step < session.position() && failure.action.at_us <= session.playhead_us()
-        });
-        describe_failures(session, &failures[..past_count])
+    /// What has gone differently under the other protocol, up to the moment of `session`. While the runs are moving, one
+    /// of them is often just a message ahead, so their present results count only if `is_paused`.
+    pub(crate) fn deviations(&self, session: &Session, is_paused: bool) -> Vec<Deviation> {
+        let Some(rerun) = &self.rerun else { return Vec::new() };
+        let past_count = rerun.past_deviation_count(session.position(), session.playhead_us());
+        if past_count == 0 && is_paused && !self.is_behind {
+            return Vec::from_iter(rerun.present_deviation(session, &self.session));
+        }
+        rerun.deviations()[..past_count].to_vec()
     }
 
     fn advance_to(&mut self, position: u64, at_us: u64) {
-        if let Some(repetition) = &mut self.repetition {
-            self.is_behind = follow(repetition, &mut self.session, position, at_us, STEPS_PER_CALL.into()).is_none();
+        if let Some(rerun) = &mut self.rerun {
+            self.is_behind = rerun.follow(&mut self.session, position, at_us, &mut STEPS_PER_CALL.into()).is_none();
             return;
         }
         let compared_session = &mut self.session;

@@ -7,6 +7,7 @@
 use crate::explain::durability::has_guarantees;
 use crate::milestone::{LogEntry, Milestone, doomed_writes, is_committed, undecided_writes};
 use crate::raft::Payload;
+use crate::scenario::Chapter;
 use crate::session::Session;
 use crate::sim::{ClientOperation, ClientRequest, Command, Sim};
 
@@ -18,7 +19,7 @@ const EVENTS_MAX: u64 = 5_000;
 /// timeout, but for at most this many events.
 const QUIET_EVENTS_MAX: u64 = 200;
 
-/// Where *See what happens* stops.
+/// Where *See what happens* stops. For a note that no result follows, that is the note's own position.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Ending {
     pub position: u64,
@@ -44,6 +45,11 @@ impl Ending {
     pub fn until_parameter(self) -> Option<String> {
         self.is_from_link.then(|| self.position.to_string())
     }
+}
+
+/// Whether the text that a sender has attached is a note rather than a question.
+pub fn is_note(chapter: &Chapter) -> bool {
+    chapter.choices.is_empty() && !chapter.text.contains(['?', '？'])
 }
 
 /// A copy of a run that goes on from a position, within the limits of a search.
@@ -172,8 +178,8 @@ impl Outcome {
     }
 }
 
-/// The position at which the next election is decided, or else that of the most important result.
-fn ending_of_results(session: &Session, start: u64) -> Option<u64> {
+/// The position at which the next election is decided, or else that of the most important result from `lowest` up.
+fn ending_of_results(session: &Session, start: u64, lowest: Outcome) -> Option<u64> {
     let mut lookahead = Lookahead::new(session, start);
     let mut best = None;
     while let Some(milestones) = lookahead.step() {
@@ -184,7 +190,7 @@ fn ending_of_results(session: &Session, start: u64) -> Option<u64> {
             {
                 return Some(position);
             }
-            if let Some(rank) = Outcome::of(milestone)
+            if let Some(rank) = Outcome::of(milestone).filter(|&rank| rank >= lowest)
                 && best.is_none_or(|(best_rank, _)| rank > best_rank)
             {
                 best = Some((rank, position));
@@ -205,11 +211,20 @@ fn quiet_ending(session: &Session, start: u64) -> u64 {
 ///
 /// The question is taken to be about the writes that are open at `question_position`. If there are none, it is about
 /// what the sender's last action leaves undecided: writes first, then an election, and then any other result.
-pub fn default_ending(session: &Session, question_position: u64) -> u64 {
+///
+/// A note has an ending only if a result follows. That followers learn of an earlier commit is none.
+pub fn default_ending(session: &Session, question: &Chapter) -> Option<u64> {
+    let question_position = question.position;
+    let lowest_outcome = if is_note(question) { Outcome::Leadership } else { Outcome::CommitLearned };
     let last_action_step = session.actions().last().map(|action| action.step).filter(|&step| step >= question_position);
     let start = last_action_step.unwrap_or(question_position);
-    ending_of_writes(session, question_position)
+    let ending = ending_of_writes(session, question_position)
         .or_else(|| ending_of_writes(session, last_action_step? + 1))
-        .or_else(|| ending_of_results(session, start))
-        .unwrap_or_else(|| quiet_ending(session, start))
+        .or_else(|| ending_of_results(session, start, lowest_outcome));
+    if !is_note(question) {
+        return Some(ending.unwrap_or_else(|| quiet_ending(session, start)));
+    }
+    // The sender's later moves may have brought the result about already.
+    let end_of_moves = last_action_step.map(|step| step + 1);
+    ending.or_else(|| end_of_moves.max(Some(ending_of_results(session, question_position, lowest_outcome)?)))
 }

@@ -3,6 +3,7 @@
 
 pub mod addition;
 pub mod branch_message;
+pub mod compared_link;
 pub mod comparison;
 pub mod context;
 pub mod control;
@@ -15,12 +16,12 @@ pub mod lesson_player;
 pub mod live_question;
 pub mod membership;
 pub mod offer;
+pub mod option_change;
 pub mod passage;
 pub mod possible_actions;
 pub mod protocol_view;
 pub mod question;
 pub mod references;
-pub mod repetition;
 mod result;
 pub mod rhythm;
 pub mod scenario_chapters;

@@ -1,7 +1,11 @@
 //! The sender of a link to a run can attach a question to one of its moments. Once the recipient answers it, the run
 //! plays to its [ending](crate::app::stage::run::model::ending::Ending), the position at which the outcome is visible.
+//!
+//! A *note* is stored like a question, but asks nothing. It is a caption: the present stays visible, and only the future
+//! is concealed.
 
 use super::context::RunContext;
+use super::ending::{Ending, is_note};
 use crate::app::common::model::route::Route;
 use crate::app::stage::playback::model::moment::ExactMoment;
 use crate::app::stage::playback::model::recorded::is_setup;
@@ -17,11 +21,16 @@ impl<'a> RunContext<'a> {
         }
     }
 
-    /// The moment at which the question's link opens.
+    /// The moment that the sender has shared. A reloaded or forwarded link may open elsewhere, but its question or note
+    /// still marks that moment.
     pub(crate) fn linked_moment(&self) -> Option<ExactMoment> {
-        Some(match &self.view_state.live_question {
-            Some(live) => live.moment,
-            None => ExactMoment::linked(self.session?.base()),
+        if let Some(live) = &self.view_state.live_question {
+            return Some(live.moment);
+        }
+        let opening = ExactMoment::linked(self.session?.base());
+        Some(match self.asked_question() {
+            Some(question) if question.position != opening.position => ExactMoment::after_event(question.position),
+            _ => opening,
         })
     }
 
@@ -45,23 +54,34 @@ impl<'a> RunContext<'a> {
 
     /// The unanswered question, also while the user watches what led to it. The narration could give its answer away.
     pub(crate) fn shown_question(&self) -> Option<&'a Chapter> {
-        let watched_position = self.playback.watched_moment().map(|moment| moment.position);
-        match self.asked_question() {
-            Some(question)
-                if Some(question.position) == watched_position
-                    && self.is_asking()
-                    && self.lesson_player.answer().is_none() =>
-            {
-                Some(question)
-            }
-            _ => self.question(),
-        }
+        let question = self.asked_question().filter(|_| self.is_asking())?;
+        let is_watched = self.playback.watched_moment().is_some_and(|moment| moment.position == question.position);
+        if is_watched && self.lesson_player.answer().is_none() { Some(question) } else { self.question() }
     }
 
-    /// A note is stored like a question, but has no answer to wait for.
     fn is_asking(&self) -> bool {
-        let asks = |chapter: &Chapter| !chapter.choices.is_empty() || chapter.text.contains(['?', '？']);
-        self.view_state.live_question.is_some() || self.asked_question().is_some_and(asks)
+        self.asked_question().is_some_and(|chapter| !is_note(chapter))
+    }
+
+    /// Whether the run has a note, at whichever moment.
+    pub(crate) fn has_note(&self) -> bool {
+        self.asked_question().is_some_and(is_note)
+    }
+
+    /// The note, while the run is paused at its moment. A task shows its sender's note in its own card.
+    pub(crate) fn shown_note(&self) -> Option<&'a Chapter> {
+        self.question().filter(|chapter| is_note(chapter) && self.lesson_player.course().is_none())
+    }
+
+    /// Whether the steps, the timeline and the diagrams leave out what is yet to come. A note may be a prompt, such as
+    /// "Predict the winner", so they do until its result has been reached.
+    pub(crate) fn conceals_future(&self) -> bool {
+        let Some((session, note)) = self.session.zip(self.asked_question()).filter(|_| self.has_note()) else {
+            return false;
+        };
+        let has_future = session.length() > note.position || !session.scheduled().is_empty();
+        let is_before_result = |ending: Ending| session.position() < ending.position.max(note.position + 1);
+        has_future && self.view_state.question_ending.is_some_and(is_before_result)
     }
 
     /// Whether to offer *Watch from the start*: a shared run is unchanged, and paused at or before its shared moment.
@@ -86,9 +106,9 @@ impl<'a> RunContext<'a> {
 
     /// Whether the run is paused at the answer to its question.
     pub(crate) fn is_at_question_ending(&self) -> bool {
-        let session_and_ending = self.session.zip(self.view_state.question_ending);
-        session_and_ending.is_some_and(|(session, ending)| session.position() == ending.position)
-            && !self.playback.is_going()
+        let Some((session, ending)) = self.session.zip(self.view_state.question_ending) else { return false };
+        let is_after_question = self.asked_question().is_some_and(|question| question.position < ending.position);
+        session.position() == ending.position && is_after_question && !self.playback.is_going()
     }
 
     /// Whether the toolbar and the playback controls are hidden, so that the question and its answer have the screen.

@@ -1,8 +1,10 @@
 //! The state and the messages of the toolbar. An action such as *Crash* takes two clicks: its button activates a
 //! [`NodeTool`], and the user then selects the target node.
 
+use super::option_change::OptionChange;
 use crate::lesson::challenge::Tool;
 use crate::raft::{ReplicaId, ReplicaSet};
+use std::rc::Rc;
 
 /// An action that is applied to the nodes that the user selects next.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -50,8 +52,8 @@ pub struct Toolbar {
     pub(super) picked_nodes: ReplicaSet,
     /// Why the last action or target was not accepted.
     pub(super) refusal: Option<String>,
-    /// If the run has just been repeated with another option: the sentences about how it differs.
-    pub(crate) option_change: Option<Vec<String>>,
+    /// If the run has just been repeated with another option: its original, and how it differs.
+    pub(crate) option_change: Option<Rc<OptionChange>>,
     /// The position at which the setup of a contested election has ended.
     pub(crate) contest_position: Option<u64>,
 }

@@ -6,6 +6,9 @@ use crate::app::common::ui::button::ButtonKind;
 use crate::app::common::ui::controls::click_handler;
 use crate::app::common::ui::dropdown::{Dropdown, checkbox_item, menu_item, radio_item};
 use crate::app::common::view::options::RunOption;
+use crate::app::common::view::wording::language;
+use crate::app::stage::run::model::branch_message::BranchMsg;
+use crate::app::stage::run::model::comparison::ComparisonTarget;
 use crate::app::stage::run::model::context::RunContext;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::toolbar::{NodeTool, ToolbarMsg};
@@ -32,7 +35,7 @@ fn panel_items(on_effect: &Callback<Effect>) -> Html {
     }
 }
 
-/// The menu items that repeat the run with one option changed.
+/// The menu items that repeat the run with one option changed, or beside itself under the other protocol.
 fn option_items(run: RunContext<'_>, on_effect: &Callback<Effect>) -> Option<Html> {
     let protocol = &run.session?.base().protocol;
     let item = |&option: &RunOption| {
@@ -42,10 +45,13 @@ fn option_items(run: RunContext<'_>, on_effect: &Callback<Effect>) -> Option<Htm
             click_handler(Effect::ToggleOption(option), on_effect),
         )
     };
+    let other_protocol = language().words(protocol.family().other()).protocol;
+    let on_compare = click_handler(Effect::Branches(BranchMsg::Compare(Some(ComparisonTarget::Protocol))), on_effect);
     Some(html! {
         <div class="options" role="group" aria-label={label!("options-repeat")}>
             <p aria-hidden="true">{ label!("options-repeat") }</p>
             { for RunOption::all_of(protocol.family()).iter().map(item) }
+            { menu_item(label!("menu-compare-with", protocol = other_protocol), on_compare) }
             <hr />
         </div>
     })

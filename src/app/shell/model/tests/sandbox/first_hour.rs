@@ -8,18 +8,19 @@ use crate::app::panels::why::view::focus::inquire;
 use crate::app::panels::why::view::text::title;
 use crate::app::stage::callout::view::content::Callout;
 use crate::app::stage::narration::model::hint::Hint;
+use crate::app::stage::run::model::comparison::ComparisonTarget;
 use crate::sim::Command;
 use crate::text::TONGUES;
 use std::fmt::Write;
 
 const PATH: &str = "tests/first-hour.txt";
 
-struct Scene {
-    title: &'static str,
-    family: Family,
+pub(super) struct Scene {
+    pub title: &'static str,
+    pub family: Family,
     /// The presses that have been recorded in another scene.
-    setup: &'static [&'static str],
-    presses: &'static [&'static str],
+    pub setup: &'static [&'static str],
+    pub presses: &'static [&'static str],
 }
 
 const ELECTED: &[&str] = &["Force timeout, 1", "Deliver all"];
@@ -34,7 +35,7 @@ const fn in_kraft(title: &'static str, setup: &'static [&'static str], presses: 
 }
 
 #[rustfmt::skip]
-const SCENES: &[Scene] = &[
+pub(super) const SCENES: &[Scene] = &[
     in_raft("An election by Step", &[], &["Step"; 11]),
     in_kraft("An election by Step in KRaft", &[], &["Step"; 16]),
     in_raft("A failover", &[], &[
@@ -86,7 +87,7 @@ const SCENES: &[Scene] = &[
 ];
 
 impl Sandbox {
-    fn press(&mut self, press: &str) {
+    pub(super) fn press(&mut self, press: &str) {
         let node = |number: &str| ReplicaId(number.parse::<u8>().unwrap() - 1);
         match press.split_once(": ") {
             Some(("Set up", "PreVote")) => self.toggle(RunOption::PreVote),
@@ -117,7 +118,7 @@ impl Sandbox {
         let (page, session) = (&self.visit.page, self.session());
         let narration = page.narration().unwrap();
         let mut texts = vec![("headline", narration.headline.plain(&[])), ("sentence", narration.line().plain(&[]))];
-        texts.extend(page.toolbar.option_change.iter().flatten().map(|text| ("option", text.clone())));
+        texts.extend(page.source().differences().into_iter().map(|text| ("option", text)));
         texts.extend(page.callout.as_ref().map(|callout| ("callout", Callout::quotation(callout))));
         texts.extend(page.hint().map(|hint| match hint {
             Hint::Advice(advice) => ("advice", advice.plain(&[])),
@@ -145,10 +146,6 @@ fn transcript(scene: &Scene, language_code: &str) -> String {
     let new_cluster = scene.setup.is_empty().then_some("A new cluster");
     for press in new_cluster.iter().chain(scene.presses) {
         let start = sandbox.session().position();
-        // The note on an option is worded when it is pressed.
-        if press.starts_with("Set up") {
-            switch_language(language_code);
-        }
         if Some(*press) != new_cluster {
             sandbox.press(press);
         }
@@ -160,6 +157,32 @@ fn transcript(scene: &Scene, language_code: &str) -> String {
         }
         switch_language("en");
     }
+    text + &reruns(scene, language_code)
+}
+
+/// What the end of a scene says beside the other protocol, and with each option.
+fn reruns(scene: &Scene, language_code: &str) -> String {
+    let mut sandbox = Sandbox::new(scene.family);
+    let moves = scene
+        .setup
+        .iter()
+        .chain(scene.presses)
+        .take_while(|press| !press.starts_with("Set up") && !press.starts_with("Go back"));
+    moves.for_each(|press| sandbox.press(press));
+    switch_language(language_code);
+    sandbox.compare(ComparisonTarget::Protocol);
+    let [_, headline] = sandbox.visit.page.source().side_headlines().unwrap();
+    let mut text = format!("\n> Compare with the other protocol\nheadline  {headline}\n");
+    for sentence in sandbox.visit.page.source().differences() {
+        writeln!(text, "sentence  {sentence}").unwrap();
+    }
+    text.push_str("\n> Repeat with each option\n");
+    for &option in RunOption::all_of(scene.family) {
+        sandbox.toggle(option);
+        writeln!(text, "option    {}", sandbox.differences()).unwrap();
+        sandbox.toggle(option);
+    }
+    switch_language("en");
     text
 }
 

@@ -1,8 +1,10 @@
 //! The sandbox's buttons do what their labels and the picture suggest.
 
 mod clients;
+mod comparing;
 mod every_action;
 mod first_hour;
+mod notes;
 mod options;
 mod paper;
 mod reasons;
@@ -82,9 +84,13 @@ impl Sandbox {
     }
 
     fn watch(&mut self) {
-        while self.visit.page.is_moving() {
+        for _ in 0..10_000 {
+            if !self.visit.page.is_moving() {
+                return;
+            }
             self.visit.send(PageMsg::Tick(250.0));
         }
+        panic!("the run is still playing");
     }
 
     /// Clicks buttons and nodes by their labels, and watches each result.

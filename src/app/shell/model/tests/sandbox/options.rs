@@ -2,20 +2,18 @@
 
 use super::*;
 use crate::app::common::view::options::RunOption;
-use crate::app::common::view::wording::language;
+use crate::app::common::view::wording::{language, switch_language};
 use crate::app::panels::new_cluster::model::settings::{Draft, Kind, fields};
 use crate::app::stage::saved_runs::model::current::RunsMsg;
 use crate::sim::Command;
 
 const REJOIN: &str = "Partition, 4, Split, Force timeout, 4, Force timeout, 4, Heal, Force timeout, 4, Deliver all";
+const REJOIN_DIFFERENCE: &str =
+    "With PreVote, the run differs after “Node 4 timed out”: node 1 is the leader instead of node 4.";
 
 impl Sandbox {
     pub(super) fn toggle(&mut self, option: RunOption) {
         self.visit.send(Effect::ToggleOption(option));
-    }
-
-    fn option_change(&self) -> String {
-        self.visit.page.toolbar.option_change.clone().unwrap_or_default().join(" ")
     }
 
     fn stage_notice(&self) -> String {
@@ -40,18 +38,18 @@ impl Sandbox {
 fn pre_vote_keeps_a_rejoining_node_from_deposing_the_leader_and_can_be_taken_back() {
     let mut sandbox = Sandbox::elected(Family::PAPER);
     sandbox.click(REJOIN);
-    let (original, headline) = (sandbox.session().run(), sandbox.headline());
+    let original = sandbox.session().run();
     assert_eq!(sandbox.session().leader(), Some((ReplicaId(3), 4)));
 
     sandbox.toggle(RunOption::PreVote);
     assert_eq!(sandbox.text(), "Node 4 did not win its pre-vote. The others still have a leader.");
-    assert_eq!(sandbox.option_change(), format!("Without PreVote, the result was: “{headline}”"));
+    assert_eq!(sandbox.differences(), REJOIN_DIFFERENCE);
     assert_eq!(sandbox.stage_notice(), "Raft with PreVote");
     assert!(!sandbox.visit.page.is_moving());
 
     sandbox.visit.send(Effect::Runs(RunsMsg::Back));
     assert_eq!(sandbox.session().run(), original);
-    assert_eq!((sandbox.option_change(), sandbox.stage_notice()), (String::new(), String::new()));
+    assert_eq!((sandbox.differences(), sandbox.stage_notice()), (String::new(), String::new()));
 }
 
 #[test]
@@ -83,11 +81,43 @@ fn an_option_that_makes_no_difference_says_so() {
     let mut sandbox = Sandbox::committed(Family::PAPER);
     sandbox.toggle(RunOption::CheckQuorum);
     assert_eq!(
-        sandbox.option_change(),
-        "This run has the same result and the same leader with and without CheckQuorum."
+        sandbox.differences(),
+        "With and without CheckQuorum, each move ends with the same leader and the same committed writes."
     );
+    sandbox.click("Step");
+    assert_eq!(sandbox.differences(), "", "the original has ended");
     sandbox.click("Write");
-    assert_eq!(sandbox.option_change(), "");
+    assert!(sandbox.visit.page.toolbar.option_change.is_none());
+}
+
+#[test]
+fn the_note_on_an_option_covers_the_whole_run_and_follows_the_language() {
+    let mut sandbox = Sandbox::elected(Family::PAPER);
+    let early_position = sandbox.session().position();
+    sandbox.click(REJOIN);
+    sandbox.go_to(early_position);
+    sandbox.toggle(RunOption::PreVote);
+    assert_eq!(sandbox.differences(), REJOIN_DIFFERENCE);
+    sandbox.go_to(sandbox.session().length());
+    assert_eq!(sandbox.differences(), REJOIN_DIFFERENCE);
+    switch_language("zh");
+    let chinese = sandbox.differences();
+    switch_language("en");
+    assert!(chinese.starts_with("启用 PreVote 后"), "{chinese}");
+}
+
+#[test]
+fn back_to_the_original_run_takes_back_several_options() {
+    let mut sandbox = Sandbox::elected(Family::PAPER);
+    sandbox.click(REJOIN);
+    let original = sandbox.session().run();
+    for option in [RunOption::PreVote, RunOption::NoOp, RunOption::CheckQuorum, RunOption::LocalReads] {
+        sandbox.toggle(option);
+        assert!(!sandbox.session().has_future());
+    }
+    assert_eq!(sandbox.differences(), REJOIN_DIFFERENCE.replace("PreVote", "these options"));
+    sandbox.visit.send(Effect::Runs(RunsMsg::Back));
+    assert_eq!(sandbox.session().run(), original);
 }
 
 #[test]
@@ -118,11 +148,6 @@ fn a_timeout_that_comes_too_early_says_that_time_must_pass() {
     assert_eq!(sandbox.advice(), "");
     sandbox.click("Deliver all");
     assert_eq!(sandbox.advice(), "Time must pass first. Select Step or Play.");
-
-    let mut sandbox = Sandbox::figure_8();
-    sandbox.toggle(RunOption::PreVote);
-    assert!(sandbox.option_change().contains("there is no leader"), "{}", sandbox.option_change());
-    assert!(sandbox.option_change().contains("Time must pass"));
 }
 
 /// Every form that differs from that of a new cluster by one tick or one choice, with the path of that field.

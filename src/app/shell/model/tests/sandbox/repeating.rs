@@ -2,8 +2,7 @@
 
 use super::*;
 use crate::app::panels::why::view::focus::inquire;
-use crate::app::stage::run::model::comparison::ComparisonTarget;
-use crate::app::stage::run::model::repetition::repeated_session;
+use crate::app::stage::run::model::option_change::OptionChange;
 use crate::cause::{self, Blame, Claim, Factor, FactorKind};
 use crate::raft::{Log, RoleKind};
 use crate::reports::causes;
@@ -90,8 +89,10 @@ fn repeating_the_moves_of_random_presses_gives_the_same_run() {
             press_at_random(&mut sandbox, random, &mut presses);
         }
         let original = sandbox.session();
-        let (repeated, failure) = repeated_session(original, original.base().clone()).unwrap();
-        assert_eq!(failure, None, "seed {seed}");
+        let moment = (original.position(), original.playhead_us());
+        let (change, run) = OptionChange::repeat(original, original.base().clone(), moment).unwrap();
+        let repeated = Session::from_run(run).unwrap();
+        assert_eq!(change.rerun.deviations(), [], "seed {seed}");
         assert_eq!(repeated.actions(), original.actions(), "seed {seed}: {presses:#?}");
         // Step can stop between two events of one instant, but a repetition runs all of them.
         let mut continued = original.clone();
@@ -267,61 +268,4 @@ fn a_crash_is_needed_even_though_its_node_cannot_be_wiped_without_it() {
     }
     let blame = inquire(sandbox.session()).investigate(cause::Topic::Leader).unwrap().finish().chain.blame.unwrap();
     assert_eq!((blame.claim, blame.causes[0].kind), (Claim::EachNeeded, FactorKind::Crash));
-}
-
-fn compare(sandbox: &mut Sandbox, target: ComparisonTarget) {
-    sandbox.visit.send(Effect::Branches(BranchMsg::Compare(Some(target))));
-}
-
-fn compared(sandbox: &Sandbox) -> &Session {
-    sandbox.visit.page.beside.as_ref().unwrap().session()
-}
-
-#[test]
-fn the_other_protocol_follows_each_move_forwards_and_backwards() {
-    for family in Family::ALL {
-        let mut sandbox = Sandbox::new(family);
-        compare(&mut sandbox, ComparisonTarget::Protocol);
-        let mut moments = Vec::new();
-        for labels in ["Force timeout, 3", "Deliver all", "Write", "Deliver all", "Crash, 3"] {
-            sandbox.click(labels);
-            assert_eq!(compared(&sandbox).leader(), sandbox.session().leader(), "{labels}");
-            moments.push((sandbox.session().position(), compared(&sandbox).digests()));
-        }
-        let committed = compared(&sandbox).sim().committed_log();
-        assert_eq!(committed.get(committed.end_offset() - 1).unwrap().payload, Payload::Set { key: 0, value: 1 });
-        for &(position, digests) in moments.iter().rev().chain(&moments) {
-            sandbox.go_to(position);
-            assert_eq!(compared(&sandbox).digests(), digests);
-        }
-        sandbox.click("Undo, Step");
-        assert_eq!(compared(&sandbox).leader(), Some((ReplicaId(2), 1)));
-    }
-}
-
-#[test]
-fn a_comparison_names_the_move_that_cannot_be_made_once_it_has_passed() {
-    let mut sandbox = Sandbox::elected(Family::PAPER);
-    // KRaft's followers refuse a pre-vote, because they have just heard from their leader.
-    sandbox.click("Crash, 1, Force timeout, 5, Deliver all, Write");
-    compare(&mut sandbox, ComparisonTarget::Protocol);
-    let failure = |sandbox: &Sandbox| sandbox.visit.page.beside.as_ref().unwrap().failure_text(sandbox.session());
-    assert_eq!(
-        failure(&sandbox).unwrap(),
-        "“The client sent x = 1 to node 5” cannot be repeated, because there is no leader."
-    );
-    sandbox.go_to(sandbox.session().position() - 1);
-    assert_eq!(failure(&sandbox), None);
-}
-
-#[test]
-fn two_branches_agree_until_they_part_at_the_same_instant() {
-    let mut sandbox = Sandbox::figure_8();
-    sandbox.go_to(17);
-    sandbox.click("Crash, 2");
-    compare(&mut sandbox, ComparisonTarget::Future(0));
-    for position in [0, 9, 17] {
-        sandbox.go_to(position);
-        assert_eq!(compared(&sandbox).digests(), sandbox.session().digests());
-    }
 }

@@ -5,7 +5,9 @@ use crate::app::shell::model::tests::tab::BrowserTab;
 use crate::app::stage::run::model::lesson_player::LessonMsg;
 use crate::app::stage::run::model::view_state::ViewMsg;
 use crate::lesson::walkthrough::{Step, Walkthrough};
+use crate::milestone::Milestone;
 use crate::scenario::Chapter;
+use crate::seeds::seeds;
 use std::collections::{BTreeMap, BTreeSet};
 
 const FRAME_MS: u32 = 100;
@@ -143,4 +145,69 @@ fn a_walkthrough_and_an_answer_play_wave_by_wave() {
         // The timeout is followed by four waves of four messages.
         assert_eq!(Vec::from_iter(shown_ms(viewer, 18).into_keys()), [1, 5, 9, 13, 17]);
     }
+}
+
+/// Watches a link, and returns each headline with the last position and the time for which it was shown.
+fn watched_headlines(run: &Run) -> Vec<(String, u64, u32)> {
+    let mut recipient = Sandbox::linked(run);
+    recipient.visit.send(Effect::WatchFromStart);
+    let mut shown: Vec<(String, u64, u32)> = Vec::new();
+    while recipient.visit.page.is_moving() {
+        let (headline, position) = (recipient.headline(), recipient.session().position());
+        match shown.last_mut() {
+            Some((text, last_position, duration_ms)) if *text == headline => {
+                (*last_position, *duration_ms) = (position, *duration_ms + FRAME_MS);
+            }
+            _ => shown.push((headline, position, FRAME_MS)),
+        }
+        recipient.visit.send(PageMsg::Tick(FRAME_MS.into()));
+    }
+    shown
+}
+
+fn let_time_pass(sandbox: &mut Sandbox, duration_us: u64) {
+    let session = sandbox.visit.page.runs.session_mut().unwrap();
+    let end_us = session.playhead_us() + duration_us;
+    while session.playhead_us() < end_us && session.step() {}
+}
+
+#[test]
+fn watching_leaves_time_to_read_the_headline_of_each_win_and_of_what_led_to_it() {
+    for seed in seeds(40) {
+        let random = &mut Random::new(seed);
+        let mut author = Sandbox::elected(random.pick(&Family::ALL));
+        for _ in 0..5 {
+            author.click_at_random(random);
+            let_time_pass(&mut author, random.pick(&[0, 3_000_000, 20_000_000]));
+        }
+        let (session, shown) = (author.session(), watched_headlines(&author.session().run()));
+        let milestones = session.milestones(1..=session.position() - 1);
+        for win in milestones.iter().filter(|reached| matches!(reached.milestone, Milestone::Won { .. })) {
+            for position in [win.position - 1, win.position] {
+                let Some((text, _, duration_ms)) = shown.iter().find(|&&(_, last, _)| last >= position) else {
+                    continue;
+                };
+                assert!(*duration_ms >= 1_400, "seed {seed}: “{text}” for {duration_ms} ms at {position}");
+            }
+        }
+    }
+}
+
+#[test]
+fn watching_hurries_through_failed_elections_but_not_past_the_deciding_one() {
+    let mut author = Sandbox::elected(Family::PAPER);
+    author.click("Crash, 1, Crash, 2, Crash, 3");
+    let restart = crate::sim::Command::Restart { replica: ReplicaId(1), is_wiped: false };
+    let session = author.visit.page.runs.session_mut().unwrap();
+    session.schedule(crate::sim::Plan { at_us: 120_000_000, command: restart.into() }).unwrap();
+    let_time_pass(&mut author, 240_000_000);
+    let shown = watched_headlines(&author.session().run());
+    let total_ms: u32 = shown.iter().map(|&(_, _, duration_ms)| duration_ms).sum();
+    assert!(total_ms < 120_000, "{total_ms} ms for four minutes");
+    let is_seen = |words| {
+        shown
+            .iter()
+            .any(|(text, position, duration_ms)| text.contains(words) && *position > 100 && *duration_ms >= 1_400)
+    };
+    assert!(is_seen("is a candidate") && is_seen("leader."), "{shown:?}");
 }

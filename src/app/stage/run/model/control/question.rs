@@ -6,7 +6,7 @@ use super::RunControl;
 use crate::app::common::model::route::{Route, UNTIL};
 use crate::app::stage::playback::model::moment::ExactMoment;
 use crate::app::stage::playback::model::player::TimeMsg;
-use crate::app::stage::run::model::ending::{Ending, RunIdentity, default_ending};
+use crate::app::stage::run::model::ending::{Ending, RunIdentity, default_ending, is_note};
 use crate::app::stage::run::model::live_question::LiveQuestion;
 use crate::scenario::Run;
 
@@ -55,11 +55,12 @@ impl RunControl<'_> {
         let run_identity = self.run_identity().unwrap_or_default();
         self.view_state.live_question.take_if(|live| live.run != run_identity);
         let is_question_open = self.context().question().is_some();
-        let question_position = self.context().asked_question().map(|question| question.position);
+        let question = self.context().asked_question().cloned();
         let session = self.runs.session().filter(|_| self.lesson_player.course().is_none());
-        let Some((session, question_position)) = session.zip(question_position) else {
+        let Some((session, question)) = session.zip(question) else {
             return self.view_state.question_ending = None;
         };
+        let question_position = question.position;
         self.view_state.question_ending.take_if(|ending| ending.run != run_identity);
         let linked_position = requested_position.filter(|&position| position > question_position);
         if let Some(position) = linked_position {
@@ -72,8 +73,8 @@ impl RunControl<'_> {
         {
             // The link names no ending. One is needed while the question is open, or the run is still as it came from
             // the link (a guest).
-            let position = default_ending(session, question_position);
-            self.view_state.question_ending = (position > question_position).then_some(Ending {
+            let position = default_ending(session, &question).unwrap_or(question_position);
+            self.view_state.question_ending = (position > question_position || is_note(&question)).then_some(Ending {
                 position,
                 is_from_link: false,
                 run: run_identity,
@@ -123,9 +124,7 @@ impl RunControl<'_> {
         let Some(position) = self.context().asked_question().map(|question| question.position) else { return };
         let Some((moment, session)) = self.context().linked_moment().zip(self.runs.session_mut()) else { return };
         self.playback.update(TimeMsg::GoToStep(position), session);
-        if moment.position == position {
-            moment.visit(session);
-        }
+        moment.visit(session);
         (self.lesson_player.answer, *self.notice) = (None, None);
         if let Some(ending) = &mut self.view_state.question_ending {
             ending.is_exploring = false;

@@ -1,0 +1,57 @@
+//! A *deviation* is a move that goes differently in a [rerun](super::Rerun).
+
+use super::perform::Hindrance;
+use super::standing::Difference;
+use crate::raft::{Ballot, ClientResponse, RefusedRequest, ReplicaId};
+use crate::sim::{Action, Placed, TraceEvent, notes_of};
+
+/// Why a move has failed.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Failure {
+    Hindered(Hindrance),
+    /// There is a leader, but only beyond a partition or a blocked link.
+    LeaderOutOfReach,
+    Refused {
+        node: ReplicaId,
+        request: RefusedRequest,
+    },
+    ReadRefused {
+        node: ReplicaId,
+        response: ClientResponse,
+    },
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum DeviationKind {
+    Failed(Failure),
+    /// The protocol has no leadership transfer, so this leader has resigned.
+    Resigned(ReplicaId),
+    /// The user replaced a leader by `chosen_node`. Here the voters have waited for their timers, and elected `winner`.
+    VotersWaited {
+        duration_us: u64,
+        winner: ReplicaId,
+        chosen_node: ReplicaId,
+    },
+    /// A request to the leader has waited until there was one.
+    RequestWaited {
+        duration_us: u64,
+        winner: ReplicaId,
+    },
+    /// The move was made in the same way, but has another result.
+    Result(Difference),
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Deviation {
+    /// The action that names the move in the original run. `None` if the runs differ before any move.
+    pub action: Option<Placed<Action>>,
+    pub kind: DeviationKind,
+    /// The moment of the original run at which it shows.
+    pub position: u64,
+    pub at_us: u64,
+}
+
+/// Whether a node has refused a vote or a pre-vote in a step, because it has recently heard from its leader.
+pub fn is_refusal_for_leader(trace: &[TraceEvent]) -> bool {
+    notes_of(trace).any(|note| note.ballot() == Some(Ballot::HasLeader))
+}

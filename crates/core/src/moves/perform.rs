@@ -1,0 +1,124 @@
+//! Makes one move in a run that has gone differently. The move acts on what it finds, as its button would. One that
+//! finds nothing to do, such as healing a whole network, has not failed.
+
+use super::derive::{Move, MoveKind, is_leader};
+use super::round::{WAVES_MAX, deliveries};
+use super::series::{is_drop, is_forced_timeout};
+use super::side_effects::{drops_at_wall, end_of_linger};
+use crate::raft::ReplicaId;
+use crate::session::{ActError, Session};
+use crate::sim::{Action, Command, CommandError, EventName, Placed, Sim};
+
+/// Why a move cannot be made.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Hindrance {
+    NoLeader,
+    /// The node that should time out is the leader.
+    AlreadyLeader(ReplicaId),
+    NoMessage {
+        from: ReplicaId,
+        to: ReplicaId,
+    },
+    Rejected(CommandError),
+    /// The repetition is as long as a run may be.
+    RunIsFull,
+}
+
+fn pending_events(sim: &Sim) -> impl Iterator<Item = EventName> + use<> {
+    sim.pending().into_iter().map(|event| event.name)
+}
+
+const fn drop_of(event: EventName) -> Option<Command> {
+    let EventName::Delivery { from, to, number, is_copy } = event else { return None };
+    Some(Command::Drop { from, to, number, is_copy })
+}
+
+/// The event itself if it is pending, or else the next message on its link, or the same timer of its node.
+fn counterpart(sim: &Sim, event: EventName) -> Result<EventName, Hindrance> {
+    let similar_events = pending_events(sim).filter(|&pending| match (event, pending) {
+        _ if event.place() != pending.place() => false,
+        (EventName::Delivery { from, .. }, EventName::Delivery { from: sender, .. }) => from == sender,
+        (EventName::Timer { timer, .. }, EventName::Timer { timer: armed, .. }) => timer == armed,
+        (EventName::Client { alarm, .. }, EventName::Client { alarm: armed, .. }) => alarm == armed,
+        _ => false,
+    });
+    match (similar_events.min_by_key(|&pending| pending != event), event) {
+        (None, EventName::Delivery { from, to, .. }) => Err(Hindrance::NoMessage { from, to }),
+        (found, _) => Ok(found.unwrap_or(event)),
+    }
+}
+
+fn election_timer(sim: &Sim, node: ReplicaId) -> Result<EventName, Hindrance> {
+    sim.campaign(node).ok_or_else(|| match sim.replica(node) {
+        None => Hindrance::Rejected(CommandError::IsDown(node)),
+        Some(_) if is_leader(sim, node) => Hindrance::AlreadyLeader(node),
+        Some(_) => Hindrance::Rejected(CommandError::NoElectionTimer(node)),
+    })
+}
+
+/// The node itself if it leads, or else the latest leader, preferably on its side of a partition.
+fn nearest_leader(sim: &Sim, node: ReplicaId) -> Option<ReplicaId> {
+    let leaders = sim.ids().filter(|&id| is_leader(sim, id));
+    leaders.max_by_key(|&id| (id == node, !sim.groups().are_apart(id, node), sim.status(id).map(|status| status.epoch)))
+}
+
+/// Performs an action, unless the cluster already is as the action would leave it.
+pub(super) fn perform(session: &mut Session, action: impl Into<Action>) -> Result<(), Hindrance> {
+    use CommandError::{IsDown, IsNotHeld, IsNotPaused, IsUp, NothingToHeal};
+    let action = action.into();
+    match (session.perform_without_undo(action), action.as_command()) {
+        (Ok(()) | Err(ActError::Command(NothingToHeal | IsNotPaused(_) | IsNotHeld)), _)
+        | (Err(ActError::Command(IsUp(_))), Some(Command::Restart { is_wiped: false, .. }))
+        | (Err(ActError::Command(IsDown(_))), Some(Command::Crash { .. })) => Ok(()),
+        (Err(ActError::Command(error)), _) => Err(Hindrance::Rejected(error)),
+        (Err(_), _) => Err(Hindrance::RunIsFull),
+    }
+}
+
+/// The actions of a move that are repeated one by one. Its side effects are found anew.
+pub(super) fn chosen_actions(original: &Move) -> &[Placed<Action>] {
+    match original.kind {
+        MoveKind::Round | MoveKind::Waves(_) | MoveKind::DropAll => &original.actions[..1],
+        MoveKind::Wall { .. } | MoveKind::Write { .. } => original.series().chosen_actions(),
+        MoveKind::Literal => &original.actions,
+    }
+}
+
+/// If a move puts up `walls`, drops the messages that cross them.
+pub(super) fn drop_crossing_messages(session: &mut Session, original: &Move, walls: &[Action]) {
+    let drops = match original.kind {
+        MoveKind::Wall { .. } if walls.is_empty() => return,
+        MoveKind::Wall { drops_all_crossing: true } => drops_at_wall(session.sim(), session.playhead_us(), walls),
+        MoveKind::Wall { .. } => {
+            original.actions.iter().map(|action| action.command).filter(|&action| is_drop(action)).collect()
+        }
+        _ => return,
+    };
+    for drop in drops {
+        // The wall can go up even if one of these messages has not been sent.
+        let _ = perform(session, drop);
+    }
+}
+
+/// What one of a move's [chosen actions](chosen_actions) amounts to at the playhead.
+pub(super) fn adapt(session: &Session, kind: MoveKind, action: Action) -> Result<Vec<Action>, Hindrance> {
+    let (sim, now_us) = (session.sim(), session.playhead_us());
+    let commands = match (kind, action.as_command()) {
+        (MoveKind::Round, _) => deliveries(sim, now_us, WAVES_MAX),
+        (MoveKind::Waves(count), _) => deliveries(sim, now_us, count),
+        (MoveKind::DropAll, _) => pending_events(sim).filter_map(drop_of).collect(),
+        (MoveKind::Write { ends_linger }, Some(Command::Append { replica, key, value, count })) => {
+            let leader = nearest_leader(sim, replica).ok_or(Hindrance::NoLeader)?;
+            let write = Command::Append { replica: leader, key, value, count }.into();
+            let linger = if ends_linger { end_of_linger(sim, now_us, write) } else { None };
+            return Ok([write].into_iter().chain(linger).collect());
+        }
+        _ if is_forced_timeout(action) => vec![Command::RunNow { event: election_timer(sim, action.place())? }],
+        (_, Some(Command::RunNow { event })) => vec![Command::RunNow { event: counterpart(sim, event)? }],
+        (_, Some(Command::Drop { from, to, number, is_copy })) => {
+            Vec::from_iter(drop_of(counterpart(sim, (from, to, number, is_copy).into())?))
+        }
+        _ => return Ok(vec![action]),
+    };
+    Ok(commands.into_iter().map(Action::from).collect())
+}

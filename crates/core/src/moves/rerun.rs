@@ -1,0 +1,431 @@
+//! A *rerun* repeats a run under other rules, and follows what the user meant:
+//!
+//! - A request to the leader goes to the leader on its side of the network, and may wait for an election.
+//! - If voters refuse to replace a leader that is gone until their timers expire, that time passes. No winner is forced.
+//! - A leadership transfer becomes a resignation, if the protocol has only that.
+//!
+//! Waiting delays all later moves, so the two runs are aligned by their [turns](super::turns), and each has its own
+//! clock. Whatever goes differently is recorded as a [`Deviation`].
+
+use super::derive::{MoveKind, is_leader};
+use super::deviation::{Deviation, DeviationKind, Failure, is_refusal_for_leader};
+use super::perform::{Hindrance, adapt, chosen_actions, drop_crossing_messages, perform};
+use super::round::{WAVES_MAX, deliveries};
+use super::series::{is_forced_timeout, starts_something};
+use super::side_effects::catch_up;
+use super::standing::Standing;
+use super::turns::{Aim, IntendedMove, Takeover, Turn, readdressed, starts_election, turns_of, win_after};
+use crate::milestone::refusals_in;
+use crate::raft::{ClientResponse, Family, ReplicaId, StateMachineRequest};
+use crate::session::Session;
+use crate::sim::{Action, Command, CommandError, EventName, Placed, Plan, Sim};
+use std::ops::Range;
+use std::rc::Rc;
+
+/// A wait for an election ends after this many of the cluster's longest timeouts, or after this many events.
+const WAITED_TIMEOUTS_MAX: u64 = 10;
+const WAITED_EVENTS_MAX: u64 = 20_000;
+/// How many events after a membership change or a transfer the original is searched for its refusal.
+const LATE_REFUSAL_EVENTS_MAX: u64 = 2_000;
+
+/// What a turn has become in the rerun.
+#[derive(Clone, Debug)]
+struct TakenTurn {
+    positions: Range<u64>,
+    /// How far the rerun's clock is ahead of the original's afterwards.
+    delay_us: u64,
+}
+
+/// The progress of a rerun. Its session starts as a new cluster, and is passed to each call.
+#[derive(Clone, Debug)]
+pub struct Rerun {
+    original: Rc<Session>,
+    turns: Rc<[Turn]>,
+    taken_turns: Vec<TakenTurn>,
+    delay_us: u64,
+    /// How many events have run at the instant of the next move, since the previous one.
+    preceding_event_count: u32,
+    /// The rerun's standing before its latest move. It is kept until the first deviation.
+    standing: Standing,
+    deviations: Vec<Deviation>,
+    /// Whether the voters have to wait for their timers, since the user last started an election.
+    awaits_timers: bool,
+    /// The latest membership change or transfer, which its node may still give up.
+    lasting_request: Option<Placed<Action>>,
+    /// The user's last attempt at an election, if the original had not reached its win.
+    undecided_attempt: Option<Placed<Action>>,
+}
+
+/// The node itself if it leads, or else the latest leader that no partition or blocked link separates from it.
+fn leader_near(sim: &Sim, node: ReplicaId) -> Option<ReplicaId> {
+    let is_in_reach = |id| id == node || !sim.is_blocked(node, id) && !sim.is_blocked(id, node);
+    let leaders = sim.ids().filter(|&id| is_leader(sim, id) && is_in_reach(id));
+    leaders.max_by_key(|&id| (id == node, !sim.is_paused(id), sim.status(id).map(|status| status.epoch)))
+}
+
+fn running_leader_near(sim: &Sim, node: ReplicaId) -> Option<ReplicaId> {
+    leader_near(sim, node).filter(|&leader| !sim.is_paused(leader))
+}
+
+const fn is_lasting_request(action: Action) -> bool {
+    matches!(action, Action::Command(Command::ChangeMembers { .. } | Command::Transfer { .. }))
+}
+
+/// The refusal of the read that an action has just made.
+fn read_refusal(sim: &Sim, action: Action) -> Option<Failure> {
+    let Action::Command(Command::Ask { ask: StateMachineRequest::Read { .. }, .. }) = action else { return None };
+    let read = sim.reads().last()?;
+    let response = read.response.filter(|response| !matches!(response, ClientResponse::Done { .. }))?;
+    Some(Failure::ReadRefused { node: read.node, response })
+}
+
+impl Rerun {
+    pub fn of(original: &Session) -> Self {
+        let last_attempt = original.actions().iter().rfind(|action| starts_election(action.command)).copied();
+        Self {
+            original: Rc::new(original.clone()),
+            turns: turns_of(original).into(),
+            taken_turns: Vec::new(),
+            delay_us: 0,
+            preceding_event_count: 0,
+            standing: Standing::default(),
+            deviations: Vec::new(),
+            awaits_timers: false,
+            lasting_request: None,
+            undecided_attempt: last_attempt.filter(|&attempt| win_after(original, attempt).is_none()),
+        }
+    }
+
+    /// The original run, as it was when the rerun began.
+    pub fn original(&self) -> &Session {
+        &self.original
+    }
+
+    /// Whether the original has since played on to a win that this rerun has no turn for.
+    pub fn is_outdated(&self, original: &Session) -> bool {
+        self.undecided_attempt.is_some_and(|attempt| win_after(original, attempt).is_some())
+    }
+
+    /// The deviations so far, in order. Only the first can be a mere difference of results.
+    pub fn deviations(&self) -> &[Deviation] {
+        &self.deviations
+    }
+
+    /// How many of them have shown by a position and a time of the original.
+    pub fn past_deviation_count(&self, position: u64, at_us: u64) -> usize {
+        self.deviations
+            .iter()
+            .take_while(|deviation| deviation.position <= position && deviation.at_us <= at_us)
+            .count()
+    }
+
+    /// The actions that have not had their turn, at the times of the rerun.
+    pub fn remaining_actions(&self) -> impl Iterator<Item = Plan<Action>> {
+        let moves = self.turns[self.taken_turns.len()..].iter().filter_map(Turn::as_move);
+        let actions = moves.flat_map(|later| &later.actions);
+        actions.map(|action| Plan { at_us: action.at_us.saturating_add(self.delay_us), command: action.command })
+    }
+
+    /// How many turns have begun at a moment of the original.
+    fn begun_count(&self, position: u64, at_us: u64) -> usize {
+        self.turns.partition_point(|turn| (turn.at_us, turn.positions.start) < (at_us, position))
+    }
+
+    fn delay_after_us(&self, turn_count: usize) -> u64 {
+        self.taken_turns.iter().take(turn_count).next_back().map_or(0, |taken| taken.delay_us)
+    }
+
+    /// Takes `session` to the moment that corresponds to a position and a time of the original. `None` if the budget
+    /// ends first; another call then continues.
+    pub fn follow(&mut self, session: &mut Session, position: u64, at_us: u64, event_budget: &mut u64) -> Option<()> {
+        let begun_count = self.begun_count(position, at_us);
+        let is_known = match begun_count.cmp(&self.taken_turns.len()) {
+            std::cmp::Ordering::Less => true,
+            std::cmp::Ordering::Equal => at_us.saturating_add(self.delay_us) < session.known_us(),
+            std::cmp::Ordering::Greater => false,
+        };
+        if is_known {
+            session.seek_time(at_us.saturating_add(self.delay_after_us(begun_count)));
+        } else {
+            if session.has_future() {
+                session.seek(session.length());
+            }
+            while self.taken_turns.len() < begun_count {
+                self.take_next_turn(session, event_budget)?;
+            }
+            self.wait_until(session, at_us, event_budget)?;
+        }
+        let mut last_position = self.taken_turns.get(begun_count).map_or(u64::MAX, |next| next.positions.start);
+        if let Some(index) = self.turn_in_progress(position, at_us) {
+            // Within a round, both runs have made the same share of their deliveries.
+            let (original, own) = (&self.turns[index].positions, &self.taken_turns[index].positions);
+            last_position =
+                own.start + (own.end - own.start) * (position - original.start) / (original.end - original.start);
+        }
+        if session.position() > last_position {
+            session.seek(last_position);
+            session.set_playhead(at_us.saturating_add(self.delay_after_us(begun_count)));
+        }
+        Some(())
+    }
+
+    /// The index of the turn that a moment of the original is in the middle of.
+    fn turn_in_progress(&self, position: u64, at_us: u64) -> Option<usize> {
+        let index = self.begun_count(position, at_us).checked_sub(1)?;
+        let positions = &self.turns[index].positions;
+        (positions.start + 1..positions.end).contains(&position).then_some(index)
+    }
+
+    /// The inverse of [`follow`](Self::follow): the position and the time of the original that correspond to the moment
+    /// of `session`.
+    pub fn original_moment(&self, session: &Session) -> (u64, u64) {
+        let finished_count = self.taken_turns.partition_point(|taken| taken.positions.end <= session.position());
+        let position = self.turns[..finished_count].last().map_or(0, |turn| turn.positions.end);
+        let next_turn_us = self.turns.get(finished_count).map_or(u64::MAX, |next| next.at_us);
+        (position, session.playhead_us().saturating_sub(self.delay_after_us(finished_count)).min(next_turn_us))
+    }
+
+    /// How the results differ at the moment of `original`, to which `session` has [followed](Self::follow) it. Within a
+    /// round, the runs cannot be compared.
+    pub fn present_deviation(&self, original: &Session, session: &Session) -> Option<Deviation> {
+        let (position, at_us) = (original.position(), original.playhead_us());
+        if self.turn_in_progress(position, at_us).is_some() {
+            return None;
+        }
+        let standing_of = |session: &Session| Standing::default().next(session.sim());
+        let difference = standing_of(session).difference(&standing_of(original), session.sim())?;
+        Some(Deviation { action: self.last_start(position), kind: DeviationKind::Result(difference), position, at_us })
+    }
+
+    /// The last action before a position of the original that has started something.
+    fn last_start(&self, position: u64) -> Option<Placed<Action>> {
+        let actions = self.original.actions().iter();
+        actions.rev().find(|action| action.step < position && starts_something(action.command)).copied()
+    }
+
+    /// Records a deviation at the present moment. `position` is that of the original.
+    fn record(&mut self, session: &Session, action: Option<Placed<Action>>, position: u64, kind: DeviationKind) {
+        let at_us = session.playhead_us().saturating_sub(self.delay_us);
+        self.deviations.push(Deviation { action, kind, position, at_us });
+    }
+
+    /// Runs the events up to and including the original's time `end_us`, but none that comes after the next move.
+    fn wait_until(&mut self, session: &mut Session, end_us: u64, event_budget: &mut u64) -> Option<()> {
+        let next_move = self.turns[self.taken_turns.len()..].iter().find_map(Turn::as_move);
+        let (move_us, event_count) = next_move
+            .map_or((u64::MAX, 0), |next| (next.at_us().saturating_add(self.delay_us), next.preceding_event_count));
+        let end_us = end_us.saturating_add(self.delay_us).min(move_us);
+        loop {
+            let due_us = session.next_due_us();
+            if due_us > end_us || due_us == move_us && self.preceding_event_count >= event_count {
+                break;
+            }
+            *event_budget = event_budget.checked_sub(1)?;
+            if !session.step() {
+                break;
+            }
+            self.examine_last_step(session, None);
+            self.preceding_event_count += u32::from(due_us == move_us);
+        }
+        session.set_playhead(end_us);
+        Some(())
+    }
+
+    /// Whether a node has refused a request in the original too.
+    fn was_refused(&self, request: Placed<Action>) -> bool {
+        let searched_count = if is_lasting_request(request.command) { LATE_REFUSAL_EVENTS_MAX } else { 1 };
+        let next_request =
+            self.original.actions().iter().find(|later| later.step > request.step && is_lasting_request(later.command));
+        let end = (request.step + searched_count).min(next_request.map_or(self.original.length(), |next| next.step));
+        let mut has_refusal = false;
+        self.original.visit(request.step + 1, end, &mut |_, trace| has_refusal |= refusals_in(trace).next().is_some());
+        has_refusal
+            || self
+                .original
+                .after_step(request.step + 1)
+                .is_some_and(|sim| read_refusal(&sim, request.command).is_some())
+    }
+
+    /// Notices refusals in the last step. `request` is the user's action that has made that step, if there is one.
+    fn examine_last_step(&mut self, session: &Session, request: Option<Placed<Action>>) {
+        let trace = session.last_step();
+        self.awaits_timers |= is_refusal_for_leader(trace);
+        let refusal = refusals_in(trace).next().map(|(node, request)| Failure::Refused { node, request });
+        let Some(failure) = refusal.or_else(|| read_refusal(session.sim(), request?.command)) else { return };
+        let Some(request) = request.or(self.lasting_request) else { return };
+        self.lasting_request.take_if(|lasting| *lasting == request);
+        if !self.was_refused(request) {
+            let last_turn_end = self.turns[..self.taken_turns.len()].last().map_or(0, |turn| turn.positions.end);
+            self.record(session, Some(request), last_turn_end.max(request.step + 1), DeviationKind::Failed(failure));
+        }
+    }
+
+    fn perform_all(
+        &mut self,
+        session: &mut Session,
+        actions: Vec<Action>,
+        request: Option<Placed<Action>>,
+    ) -> Result<(), Hindrance> {
+        for action in actions {
+            let start = session.position();
+            perform(session, action)?;
+            if session.position() > start {
+                self.examine_last_step(session, request);
+            }
+        }
+        Ok(())
+    }
+
+    fn deliver_all(&mut self, session: &mut Session) {
+        let round = deliveries(session.sim(), session.playhead_us(), WAVES_MAX).into_iter().map(Action::from);
+        // Only a full run rejects these deliveries, and the next move reports that.
+        let _ = self.perform_all(session, round.collect(), None);
+    }
+
+    /// Lets time pass until a running leader is near `node`, and returns that leader and the time. If none comes, no
+    /// time passes.
+    fn await_leader(
+        &mut self,
+        session: &mut Session,
+        node: ReplicaId,
+        event_budget: &mut u64,
+    ) -> Option<(ReplicaId, u64)> {
+        let start_us = session.playhead_us();
+        let deadline_us = start_us.saturating_add(WAITED_TIMEOUTS_MAX * session.base().protocol.longest_timeout_us());
+        let mut trial = session.sim().clone();
+        let last_position = trial.steps() + WAITED_EVENTS_MAX;
+        while running_leader_near(&trial, node).is_none() {
+            *event_budget = event_budget.saturating_sub(1);
+            if trial.next_due_us() > deadline_us || trial.steps() >= last_position || !trial.step() {
+                return None;
+            }
+        }
+        while session.position() < trial.steps() && session.step() {
+            // The original's clock stands still meanwhile.
+            self.delay_us = self.delay_after_us(self.taken_turns.len()) + session.playhead_us() - start_us;
+            self.examine_last_step(session, None);
+        }
+        Some((running_leader_near(session.sim(), node)?, session.playhead_us() - start_us))
+    }
+
+    fn take_next_turn(&mut self, session: &mut Session, event_budget: &mut u64) -> Option<()> {
+        let turns = Rc::clone(&self.turns);
+        let turn = &turns[self.taken_turns.len()];
+        self.wait_until(session, turn.at_us, event_budget)?;
+        *event_budget = event_budget.checked_sub(1)?;
+        let start = session.position();
+        match &turn.aim {
+            Aim::Move(intended) => self.make_move(session, intended, event_budget),
+            Aim::Takeover(takeover) => self.complete_takeover(session, *takeover, turn.positions.end, event_budget),
+        }
+        self.taken_turns.push(TakenTurn { positions: start..session.position(), delay_us: self.delay_us });
+        Some(())
+    }
+
+    fn complete_takeover(&mut self, session: &mut Session, takeover: Takeover, position: u64, event_budget: &mut u64) {
+        let chosen_node = takeover.winner;
+        if self.awaits_timers
+            && running_leader_near(session.sim(), chosen_node).is_none()
+            && let Some((winner, duration_us)) = self.await_leader(session, chosen_node, event_budget)
+        {
+            let kind = DeviationKind::VotersWaited { duration_us, winner, chosen_node };
+            self.record(session, Some(takeover.cause), position, kind);
+            if takeover.ends_round {
+                self.deliver_all(session);
+            }
+        }
+    }
+
+    fn make_move(&mut self, session: &mut Session, intended: &IntendedMove, event_budget: &mut u64) {
+        let original = &intended.original;
+        if let Some(original_standing) = intended.standing.as_ref().filter(|_| self.deviations.is_empty()) {
+            self.standing = self.standing.next(session.sim());
+            if let Some(difference) = self.standing.difference(original_standing, session.sim()) {
+                let position = original.start();
+                self.record(session, self.last_start(position), position, DeviationKind::Result(difference));
+            }
+        }
+        let actions = chosen_actions(original);
+        drop_crossing_messages(session, original, &Vec::from_iter(actions.iter().map(|action| action.command)));
+        for &action in actions {
+            if let Err(failure) = self.repeat_action(session, intended, action, event_budget) {
+                self.record(session, Some(action), action.step + 1, DeviationKind::Failed(failure));
+            }
+        }
+        self.preceding_event_count = 0;
+    }
+
+    /// The leader for a request that the original's leader has received.
+    fn leader_for(
+        &mut self,
+        session: &mut Session,
+        request: Placed<Action>,
+        event_budget: &mut u64,
+    ) -> Result<ReplicaId, Failure> {
+        let node = request.command.place();
+        if let Some(leader) = leader_near(session.sim(), node) {
+            return Ok(leader);
+        }
+        let Some((winner, duration_us)) = self.await_leader(session, node, event_budget) else {
+            let has_other_leader = session.leader().is_some();
+            return Err(if has_other_leader {
+                Failure::LeaderOutOfReach
+            } else {
+                Failure::Hindered(Hindrance::NoLeader)
+            });
+        };
+        self.record(session, Some(request), request.step + 1, DeviationKind::RequestWaited { duration_us, winner });
+        // A new leader accepts some requests only after its followers have responded.
+        self.deliver_all(session);
+        Ok(winner)
+    }
+
+    fn repeat_action(
+        &mut self,
+        session: &mut Session,
+        intended: &IntendedMove,
+        original: Placed<Action>,
+        event_budget: &mut u64,
+    ) -> Result<(), Failure> {
+        let mut action = original.command;
+        let rejected = |error| Err(Failure::Hindered(Hindrance::Rejected(error)));
+        match action {
+            // The tasks of one run have no counterparts in another.
+            Action::FailTask { .. }
+            | Action::Command(Command::Cancel { .. } | Command::RunNow { event: EventName::Task { .. } }) => {
+                return rejected(CommandError::NoSuchEvent);
+            }
+            // No election is awaited for a request that no leader would accept.
+            Action::Command(Command::Ask { .. }) if !session.base().protocol.answers_clients() => {
+                return rejected(CommandError::NotInThisProtocol);
+            }
+            _ => {}
+        }
+        if intended.is_for_leader {
+            let leader = self.leader_for(session, original, event_budget)?;
+            action = readdressed(action, leader).unwrap_or(action);
+        }
+        if let Some(node) = intended.joining_node.filter(|_| session.base().protocol.family() != Family::PAPER) {
+            catch_up(session, action.place(), node).map_err(|_| Failure::Hindered(Hindrance::RunIsFull))?;
+        }
+        if is_forced_timeout(action) {
+            self.awaits_timers = false;
+        }
+        if let Action::Command(Command::Transfer { replica, .. }) = action
+            && session.base().protocol.has_resignation()
+            && is_leader(session.sim(), replica)
+        {
+            action = Command::Resign { replica }.into();
+            self.awaits_timers = true;
+            self.record(session, Some(original), original.step + 1, DeviationKind::Resigned(replica));
+        }
+        let kind = intended.original.kind;
+        let is_request =
+            matches!(kind, MoveKind::Write { .. }) || kind == MoveKind::Literal && starts_something(action);
+        let actions = adapt(session, kind, action).map_err(Failure::Hindered)?;
+        if is_lasting_request(action) {
+            self.lasting_request = Some(original);
+        }
+        self.perform_all(session, actions, is_request.then_some(original)).map_err(Failure::Hindered)
+    }
+}

@@ -1,0 +1,208 @@
+//! A link and a reload open the screen that the sender saw.
+
+use super::tab::{BrowserTab, Random};
+use crate::app::panels::why::model::WhyMsg;
+use crate::app::shell::model::message::PageMsg;
+use crate::app::stage::cluster::model::actions::{ClusterAction, Selected};
+use crate::app::stage::playback::model::player::TimeMsg;
+use crate::app::stage::run::model::branch_message::BranchMsg;
+use crate::app::stage::run::model::comparison::ComparisonTarget;
+use crate::app::stage::run::model::effect::Effect;
+use crate::app::stage::run::model::lesson_player::LessonMsg;
+use crate::app::stage::run::model::toolbar::{NodeTool, ToolbarMsg};
+use crate::app::stage::run::model::view_state::{Overlay, QuestionDraft, ViewMsg};
+use crate::raft::{Family, ReplicaId};
+use crate::seeds::seeds;
+
+const DELIVER_ALL: Effect = Effect::Toolbar(ToolbarMsg::DeliverAll);
+const STEP: Effect = Effect::Playback(TimeMsg::Step { is_event: false });
+
+fn elect(tab: &mut BrowserTab, node: ReplicaId) {
+    tab.play(Effect::Act(ClusterAction::TimeOut(node)));
+    tab.play(DELIVER_ALL);
+}
+
+fn press_at_random(tab: &mut BrowserTab, random: &mut Random) {
+    let node = ReplicaId(random.pick(&[0, 1, 2, 3, 4]));
+    let effects = [
+        Effect::Toolbar(ToolbarMsg::Use(NodeTool::Write)),
+        Effect::Toolbar(ToolbarMsg::Use(NodeTool::Read)),
+        Effect::Toolbar(ToolbarMsg::DropAll),
+        Effect::Toolbar(ToolbarMsg::Heal),
+        Effect::Act(ClusterAction::Crash(node)),
+        Effect::Act(ClusterAction::TimeOut(node)),
+        Effect::Act(ClusterAction::CutOff { nodes: [node].into_iter().collect(), with_client: false }),
+        Effect::Playback(TimeMsg::Back { is_event: false }),
+        DELIVER_ALL,
+        DELIVER_ALL,
+        STEP,
+        STEP,
+    ];
+    tab.play(random.pick(&effects));
+    tab.send(Effect::Toolbar(ToolbarMsg::Dismiss));
+}
+
+fn open_at_random(tab: &mut BrowserTab, random: &mut Random) {
+    let node = ReplicaId(random.pick(&[0, 1, 2, 3, 4]));
+    let session = tab.page().session().unwrap();
+    let other_branch = session.branches().into_iter().find(|branch| !branch.is_current).map(|branch| branch.id);
+    let compare = |target| Effect::Branches(BranchMsg::Compare(target)).into();
+    let messages: [PageMsg; 13] = [
+        PageMsg::Why(WhyMsg::Open),
+        PageMsg::Why(WhyMsg::Open),
+        Effect::Playback(TimeMsg::GoToStep(session.position() / 2)).into(),
+        Effect::View(ViewMsg::Choose(Some(Selected::Node(node)))).into(),
+        Effect::View(ViewMsg::Closer).into(),
+        Effect::Show(Overlay::Details(Selected::Node(node))).into(),
+        Effect::Show(Overlay::Network).into(),
+        Effect::Show(Overlay::Membership).into(),
+        Effect::Show(Overlay::Branches).into(),
+        Effect::ShowDisk(random.pick(&[None, Some(node)])).into(),
+        compare(Some(ComparisonTarget::Protocol)),
+        compare(other_branch.map(ComparisonTarget::Future)),
+        compare(other_branch.map(ComparisonTarget::Future)),
+    ];
+    tab.play(random.pick(&messages));
+}
+
+/// Each part of the screen, with its name.
+fn screen(tab: &BrowserTab) -> Vec<(&'static str, String)> {
+    let (page, source) = (tab.page(), tab.page().source());
+    let session = page.session().unwrap();
+    let question = page.explanation().map(|open| (open.investigation.chain.topic, open.inquiry.session().position()));
+    let disk_node = page.look.disk_node.filter(|_| page.look.overlay() == Overlay::Disks);
+    vec![
+        ("moment", format!("{:?}", (session.position(), session.playhead_us(), session.digests()))),
+        ("panel", format!("{:?}", (page.look.overlay(), page.look.subject(), page.look.is_close, disk_node, question))),
+        ("picture", format!("{:?}", page.scene)),
+        ("receipt", format!("{:?}", source.request_receipt())),
+        ("callout", format!("{:?}", page.callout)),
+        ("headline", page.narration().unwrap().headline.plain(&[])),
+        ("comparison", format!("{:?}", (page.compared_scene(), source.side_headlines(), source.differences()))),
+    ]
+}
+
+fn assert_screen(tab: &mut BrowserTab, expected: &[(&str, String)], case: &str) {
+    tab.play(PageMsg::Tick(0.0));
+    for ((part, actual), (_, expected)) in screen(tab).iter().zip(expected) {
+        assert_eq!(actual, expected, "{part}, {case}");
+    }
+}
+
+fn share(tab: &mut BrowserTab, note: &str) -> String {
+    tab.send(Effect::Show(Overlay::Share));
+    tab.send(Effect::View(ViewMsg::Ask(QuestionDraft { text: note.to_owned(), ..QuestionDraft::default() })));
+    tab.shared()
+}
+
+#[test]
+fn a_link_and_a_reload_give_the_same_moment_panel_and_picture() {
+    for seed in seeds(200) {
+        let random = &mut Random::new(seed);
+        let mut sender = BrowserTab::sandbox();
+        sender.send(PageMsg::SwitchProtocol(random.pick(&Family::ALL)));
+        elect(&mut sender, ReplicaId(0));
+        (0..random.pick(&[2, 6, 12])).for_each(|_| press_at_random(&mut sender, random));
+        (0..random.pick(&[0, 1, 2, 3])).for_each(|_| open_at_random(&mut sender, random));
+        let expected = screen(&sender);
+        let address = sender.address().to_owned();
+        assert_screen(&mut BrowserTab::open(&address), &expected, &format!("seed {seed}: the address {address}"));
+        if random.pick(&[false, true]) {
+            sender.reload();
+            assert_screen(&mut sender, &expected, &format!("seed {seed}: the sender's reload"));
+        }
+        for note in ["", "Look at this."] {
+            let link = share(&mut sender, note);
+            let mut recipient = BrowserTab::open(&link);
+            assert_screen(&mut recipient, &expected, &format!("seed {seed}: {link}"));
+            recipient.reload();
+            assert_screen(&mut recipient, &expected, &format!("seed {seed}: a reload of {link}"));
+            let shown_note = recipient.page().context().shown_note().map(|chapter| chapter.text.as_str());
+            assert_eq!(shown_note.unwrap_or_default(), note, "seed {seed}");
+        }
+    }
+}
+
+fn failover_with(text: &str) -> BrowserTab {
+    let mut sender = BrowserTab::sandbox();
+    elect(&mut sender, ReplicaId(0));
+    sender.crash(1);
+    let moment = sender.page().session().unwrap().position();
+    elect(&mut sender, ReplicaId(3));
+    sender.send(Effect::Playback(TimeMsg::GoToStep(moment)));
+    BrowserTab::open(&share(&mut sender, text))
+}
+
+#[test]
+fn a_reload_while_watching_keeps_the_shared_moment() {
+    for (text, pauses) in
+        ["", "Predict the winner.", "Who wins?"].into_iter().flat_map(|text| [(text, false), (text, true)])
+    {
+        let mut recipient = failover_with(text);
+        let (expected, was_hidden) = (screen(&recipient), recipient.page().context().withholds_controls());
+        recipient.send(Effect::WatchFromStart);
+        while recipient.page().session().unwrap().position() < 3 {
+            recipient.send(PageMsg::Tick(250.0));
+        }
+        if pauses {
+            recipient.send(Effect::Playback(TimeMsg::PlayPause));
+        }
+        recipient.reload();
+        assert_screen(&mut recipient, &expected, text);
+        assert_eq!(recipient.page().context().withholds_controls(), was_hidden);
+        assert!(recipient.page().context().can_watch());
+    }
+}
+
+#[test]
+fn watching_stops_at_the_question_even_after_a_reload_at_its_answer() {
+    let mut recipient = failover_with("Who wins?");
+    let expected = screen(&recipient);
+    recipient.play(Effect::Lesson(LessonMsg::Answer(None)));
+    recipient.reload();
+    recipient.send(Effect::BackToQuestion);
+    assert!(recipient.page().context().can_watch());
+    recipient.play(Effect::WatchFromStart);
+    assert_screen(&mut recipient, &expected, "after watching");
+}
+
+#[test]
+fn a_question_beside_a_comparison_hides_both_headlines_and_leaves_out_why() {
+    let mut sender = BrowserTab::sandbox();
+    elect(&mut sender, ReplicaId(0));
+    sender.send(Effect::Branches(BranchMsg::Compare(Some(ComparisonTarget::Protocol))));
+    sender.send(PageMsg::Why(WhyMsg::Open));
+    let recipient = BrowserTab::open(&share(&mut sender, "Who leads in KRaft?"));
+    assert!(recipient.page().beside.is_some() && recipient.page().explanation().is_none());
+    assert!(recipient.page().context().has_open_question() && recipient.page().source().side_headlines().is_none());
+}
+
+#[test]
+fn a_hosts_own_panel_and_compare_parameters_stay_and_a_damaged_branch_is_reported() {
+    let link = super::tab::run_link(1);
+    let mut tab = BrowserTab::open(&format!("?panel=left&compare=prices#{link}"));
+    tab.send(STEP);
+    assert!(tab.address().starts_with("?panel=left&compare=prices#") && tab.page().notice.is_none());
+
+    let tab = BrowserTab::open(&format!("?compare={}#{link}", &link[..link.len() - 4]));
+    assert!(tab.page().beside.is_none() && tab.page().notice_text().unwrap().0.contains("compare"));
+}
+
+/// What a line of `screen-links.txt` records.
+fn recorded_screen(tab: &BrowserTab) -> String {
+    let page = tab.page();
+    let position = page.session().unwrap().position();
+    let panel = tab.app.route().view.get("panel").unwrap_or_default();
+    let explained = page.explanation().map(|open| open.inquiry.session().position().to_string()).unwrap_or_default();
+    let compared =
+        page.beside.as_ref().map(|other| other.session().run().digest.unwrap().to_string()).unwrap_or_default();
+    format!("position={position} panel={panel} explained={explained} compared={compared}")
+}
+
+#[test]
+fn released_links_keep_their_panels_and_comparisons() {
+    let golden = std::fs::read_to_string("tests/golden/screen-links.txt").unwrap();
+    for (link, expected) in golden.lines().map(|line| line.split_once(' ').unwrap()) {
+        assert_eq!(recorded_screen(&BrowserTab::open(link)), expected, "{link}");
+    }
+}

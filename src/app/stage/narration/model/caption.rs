@@ -1,0 +1,34 @@
+//! A *caption* takes the place of the headline: the sender's note, or the names of two runs side by side.
+
+use crate::app::stage::run::model::context::RunContext;
+use crate::label;
+use crate::scenario::{Chapter, plain};
+
+/// The most characters shown of a note.
+const NOTE_CHARS_MAX: usize = 2_000;
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Caption {
+    pub text: String,
+    pub is_note: bool,
+    /// Whether the headline stands below it. In a comparison, each run has its headline beside its own picture.
+    pub has_headline: bool,
+}
+
+pub fn note_text(note: &Chapter) -> String {
+    plain(&note.text, NOTE_CHARS_MAX)
+}
+
+pub fn caption(run: RunContext<'_>) -> Option<Caption> {
+    let run_names = run.compared_run.zip(run.session).and_then(|(compared_run, session)| compared_run.names(session));
+    if let Some(note) = run.shown_note() {
+        return Some(Caption { text: note_text(note), is_note: true, has_headline: run_names.is_none() });
+    }
+    // The answer to a question keeps its headline.
+    let [first, second] = run_names.filter(|_| !run.is_at_question_ending())?;
+    Some(Caption {
+        text: label!("comparison-title", first = first, second = second),
+        is_note: false,
+        has_headline: false,
+    })
+}

@@ -1,0 +1,40 @@
+//! The values of the URL parameter `compare`. A link holds only one branch, so a compared branch travels in this
+//! parameter, encoded like a fragment.
+
+use crate::scenario::Run;
+use crate::session::{SavedBranch, Session};
+
+/// Servers reject long queries.
+const VALUE_CHARS_MAX: usize = 2_000;
+/// The most events that are replayed to open a compared branch, so that the page stays responsive.
+const EVENTS_MAX: u64 = 200_000;
+
+fn is_short(run: &Run) -> bool {
+    run.commands.last().is_none_or(|action| action.step <= EVENTS_MAX)
+}
+
+/// `None` if the branch is too long. A query reaches the server, so the value has no text that the user has typed.
+pub fn branch_value(branch: &Session) -> Option<String> {
+    let mut run = branch.run().rewound();
+    run.title.clear();
+    run.names.clear();
+    run.chapters.clear();
+    is_short(&run).then(|| run.to_link()).filter(|value| value.len() <= VALUE_CHARS_MAX)
+}
+
+/// The id of the branch that a value names. If the session has no such branch, it is added. `None` if the value is
+/// damaged, or its actions do not fit the session's cluster.
+pub fn open_branch(session: &mut Session, value: &str) -> Option<u32> {
+    let linked = Run::from_link(value).ok()?.filter(is_short)?;
+    let branches = session.save_branches();
+    let is_linked = |branch: &&SavedBranch| branch.run.commands == linked.commands && branch.run.plans == linked.plans;
+    if let Some(branch) = branches.iter().skip(1).find(is_linked) {
+        return Some(branch.id);
+    }
+    let mut run = session.base().clone().rewound();
+    (run.commands, run.plans) = (linked.commands, linked.plans);
+    let id = branches.iter().map(|branch| branch.id).max()? + 1;
+    let replayed = Session::from_run(run.clone()).ok().filter(|replayed| replayed.difference().is_none())?;
+    session.add_branch(replayed.into_branch(&SavedBranch { id, ..run.into() }));
+    Some(id)
+}

@@ -1,0 +1,62 @@
+// A note and a comparison, as the recipient of a link sees them. Motion is on.
+
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { WITH_DRAWING, axeViolations } from "./axe.mjs";
+import { button, headline, menu, pass } from "./browser.mjs";
+import { DEVICES, centreOf, clickerOf } from "./pointer.mjs";
+import { setUp } from "./visitor.mjs";
+
+const visit = setUp();
+const NOTE = "A majority is enough to replace a leader.";
+const FAILOVER = ["Force timeout", 1, "Deliver all", "Write", "Deliver all", "Crash", 1, "Force timeout", 2, "Deliver all"];
+
+async function share(page, text) {
+  await button(page, "Share").click();
+  await page.locator("#question").fill(text);
+  await pass(page, 100);
+  return page.locator("#link").inputValue();
+}
+
+async function failover(t) {
+  const page = await visit(t, "", DEVICES.laptop);
+  const click = await clickerOf(page);
+  await click(...FAILOVER);
+  return { page, click };
+}
+
+test("a note stands above the headline, and Watch from the start stays beside an open card", async (t) => {
+  const { page, click } = await failover(t);
+  const link = await share(page, NOTE);
+  const recipient = await visit(t, link, DEVICES.phone);
+  assert.equal(await headline(recipient), NOTE);
+  assert.equal(await recipient.locator(".narration .result").textContent(), "Node 2 is the new leader.");
+  await centreOf(button(recipient, "Why?"));
+
+  await click("Share", 3);
+  for (const device of Object.values(DEVICES)) {
+    const withCard = await visit(t, await share(page, NOTE), device);
+    await withCard.locator(".inspector.selected").waitFor();
+    await centreOf(button(withCard, "Watch from the start"));
+    await click("Share", 3);
+  }
+});
+
+test("on a phone, each side of a shared comparison shows its whole headline", async (t) => {
+  const { page } = await failover(t);
+  await menu(page, "Compare with KRaft");
+  const recipient = await visit(t, await share(page, ""), { ...DEVICES.phone, real: true });
+  const texts = recipient.locator(".side-headline, .difference");
+  await texts.nth(2).waitFor();
+  assert.match((await texts.allTextContents()).join(" "), /^In KRaft, the voters wait .* Raft: Node 2 is the new leader\. KRaft: Node \d is the new leader\.$/);
+  for (const text of await texts.all()) await centreOf(text);
+  assert.deepEqual(await axeViolations(recipient, WITH_DRAWING), []);
+});
+
+test("a screen reader is not told the folded answer of a question", async (t) => {
+  const page = await visit(t, "", DEVICES.laptop);
+  await (await clickerOf(page))("Force timeout", 3);
+  await share(page, "Who wins?");
+  assert.match(await page.locator(".answer-preview").textContent(), /Node 3 won/);
+  assert.doesNotMatch(await page.locator("#announcer").textContent(), /won/);
+});

@@ -3,7 +3,8 @@
 // After each act the page hands over its run as a link fragment. A trap leaves the wasm instance unusable, so nothing here asks it
 // anything: the link comes from what was handed over, and starting again loads the page anew.
 
-import { Opening } from "./opening.js";
+import "./fetch-wasm.js";
+import { Opening, isControlled } from "./opening.js";
 
 /** What can go wrong before the catalogue has come, a language each. */
 const SAYS = {
@@ -116,6 +117,12 @@ const pause = () => new Promise((done) => {
   port2.postMessage("");
 });
 
+/** The single file has the program, and so does the service worker. A development build has no gzip copy. */
+function download() {
+  const isLocal = globalThis.singleFile || isControlled();
+  return "hasGzip" in tag.dataset && !isLocal ? globalThis.fetchWasm(here("wasm")) : fetch(here("wasm"));
+}
+
 /** Streaming compilation needs the exact media type, which not every server sends. */
 async function compile(response) {
   if (!response.ok) throw new Error(`${response.url}: HTTP ${response.status}`);
@@ -178,7 +185,7 @@ async function start() {
   for (const kind of kinds) addEventListener(kind, remember, true);
   const styled = CSS.supports("selector(:has(a))") || import("./bridge/has-fallback.js").then(({ emulateHas }) => emulateHas());
   // The download starts at once. Compiling waits, because on a small machine it delays the first picture by 40 to 250 ms.
-  const [response] = await Promise.all([fetch(here("wasm")), painted, styled]);
+  const [response] = await Promise.all([download(), painted, styled]);
   const wanted = currentLanguage;
   const loadBridge = async () => {
     const bridge = await import("./bridge/index.js");
@@ -199,7 +206,7 @@ async function start() {
   await null;
   // The page looks like the first picture that it replaces, so nothing on it fades in.
   for (const animation of document.getAnimations()) animation.finish();
-  bridge.connect({ js: here("js"), wasm: here("wasm") }, currentLanguage);
+  bridge.connect({ js: here("js"), wasm: here("wasm"), module: program }, currentLanguage);
   isConnected = true;
   if (currentLanguage !== wanted) reportMissingLanguage(wanted);
   if (globalThis.singleFile && !parameters.has("embed")) checkStorage();

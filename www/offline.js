@@ -1,6 +1,8 @@
 // Keeps the page for visits without a network. All files of a version are kept together and given together, so that two versions never mix.
 // `cargo xtask dist` writes the names and the version; without them, nothing is kept.
 
+importScripts("./fetch-wasm.js");
+
 const version = "VERSION";
 const files = ["FILES"];
 // Caches belong to the origin, which may host several copies of the site. Version 1.0 deletes every cache that starts with `legacy`.
@@ -36,7 +38,20 @@ async function keep(group = "en") {
   const kept = new Set((await cache.keys()).map(({ url }) => url));
   const missing = files.filter((name) => used.has(groupOf(name)) && !kept.has(new URL(name, scope).href));
   const request = (name) => new Request(name, { cache: isHashed(name) || name.endsWith(".woff2") ? "force-cache" : "no-cache" });
-  await cache.addAll(missing.map(request));
+  const isProgram = (name) => name.endsWith(".wasm");
+  await Promise.all(missing.filter(isProgram).map((name) => keepProgram(cache, name)));
+  await cache.addAll(missing.filter((name) => !isProgram(name)).map(request));
+}
+
+/**
+ * A program is cached unpacked, under its plain name. On a first visit, its download is still in the browser's cache.
+ * @param {Cache} cache
+ * @param {string} name
+ */
+async function keepProgram(cache, name) {
+  const response = await fetchWasm(name, { cache: "force-cache" });
+  if (!response.ok) throw new Error(`${name}: HTTP ${response.status}`);
+  await cache.put(name, response);
 }
 
 async function isOurs(name) {
@@ -65,7 +80,7 @@ async function answer(request) {
 
 // The log and mail readers and the recorder are not part of a first visit. They are cached when they are first used.
 async function fetchMissing(request) {
-  const response = await fetch(request);
+  const response = await (request.url.endsWith(".wasm") ? fetchWasm(request.url) : fetch(request));
   if (response.ok && files.length > 1 && /\/(raftwerk-logs-\w+\.(js|wasm)|recorder-\w+\.go)$/.test(request.url)) {
     await caches.open(ours + version).then((cache) => cache.put(request, response.clone())).catch(() => {});
   }

@@ -240,7 +240,7 @@ export class Opening {
 }
 
 /** Whether the service worker answers this page's requests. A sandbox forbids even the question. */
-function isControlled() {
+export function isControlled() {
   try {
     return Boolean(navigator.serviceWorker.controller);
   } catch {

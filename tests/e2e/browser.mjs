@@ -36,8 +36,8 @@ function etagOf(file, content) {
   return lastServed.get(file).etag;
 }
 
-/** Serves dist/, or another folder, under a sub-path, so that nothing relies on standing at the root. `sent` says how many bytes of files it has sent. `prelude` is code that runs before the page's first script. With `isCacheable`, a browser context requests each file only once. `deliver` sends a response's body. */
-export async function serve(root = site, { prelude, isCacheable = false, encodings = [["br", ".br"], ["gzip", ".gz"]], deliver = (response, body) => response.end(body) } = {}) {
+/** Serves dist/, or another folder, under a sub-path, so that nothing relies on standing at the root. `sent` says how many bytes of files it has sent. `prelude` is code that runs before the page's first script. With `isCacheable`, a browser context requests each file only once. `deliver` sends a response's body. `intercept` sees each request first, and returns true if it has answered it. */
+export async function serve(root = site, { prelude, isCacheable = false, encodings = [["br", ".br"], ["gzip", ".gz"]], deliver = (response, body) => response.end(body), intercept } = {}) {
   let sent = 0;
   const server = createServer(async (request, response) => {
     const { pathname } = new URL(request.url, "http://x");
@@ -45,6 +45,7 @@ export async function serve(root = site, { prelude, isCacheable = false, encodin
     if (pathname === "/course/raft") { response.writeHead(301, { location: "/course/raft/" }).end(); return; }
     const inside = pathname.replace(/^\/course\/raft\//, "");
     if (inside === pathname) { response.writeHead(404).end(); return; }
+    if (intercept?.(request, response)) return;
     try {
       const file = join(root, normalize(`/${inside}`).replace(/[/\\]$/, "/index.html"));
       const type = { "content-type": types[extname(file)] ?? "application/octet-stream" };
@@ -56,8 +57,10 @@ export async function serve(root = site, { prelude, isCacheable = false, encodin
       // What a browser has already is not sent again, as by any host.
       const etag = etagOf(file, whole);
       if (request.headers["if-none-match"] === etag) { deliver(response.writeHead(304, { etag })); return; }
+      const headers = small ? { ...type, etag, "content-encoding": encoding } : { ...type, etag };
+      if (request.method === "HEAD") { deliver(response.writeHead(200, headers)); return; }
       sent += whole.length;
-      deliver(response.writeHead(200, small ? { ...type, etag, "content-encoding": encoding } : { ...type, etag }), whole);
+      deliver(response.writeHead(200, headers), whole);
     } catch { response.writeHead(404).end(); }
   });
   await new Promise((done) => server.listen(0, "127.0.0.1", done));

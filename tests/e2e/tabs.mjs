@@ -32,7 +32,7 @@ function useHoldersProgram() {
   const { compileStreaming } = WebAssembly;
   window.fetch = async (resource, options) => {
     const isHeld = holder.program && /\/raftwerk-page[^/]*\.wasm$/.test(resource);
-    return isHeld ? new Response("", { headers: { "content-type": "application/wasm" } }) : fetch(resource, options);
+    return isHeld ? new Response("", { headers: { "content-type": "application/wasm", "content-encoding": "br" } }) : fetch(resource, options);
   };
   WebAssembly.compileStreaming = async (response) => holder.program ??= await compileStreaming(response);
 }

@@ -47,13 +47,14 @@ const troubles = {
     const response = await route.fetch();
     await route.fulfill({ response, body: (await response.body()).subarray(0, 50_000) });
   },
-  "answers 503 once": (route) => route.fulfill({ status: 503, body: "" }),
+  "answers 503": (route) => route.fulfill({ status: 503, body: "" }),
 };
 for (const [trouble, answer] of Object.entries(troubles)) {
   test(`D48 the wasm file ${trouble}: the page says so, and trying again works`, async () => {
-    const it = await open(browser, server.address, { real: true, before: (page) => page.route(wasm, answer, { times: 1 }) });
+    const it = await open(browser, server.address, { real: true, before: (page) => page.route("**/*.wasm{,.gz}", answer) });
     const { page } = it;
     await page.getByRole("heading", { name: "Raftwerk did not load" }).waitFor();
+    await page.unrouteAll();
     await button(page, "Try again").click();
     await ready(page);
     it.faults.length = 0;

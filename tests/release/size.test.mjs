@@ -24,6 +24,12 @@ test("the first visit is at most 2.1 MB with Brotli, including the offline cache
   assert.ok(brotli <= 2_100_000 && brotli < gzip, `${brotli} and ${gzip} bytes`);
 });
 
+test("the first visit is at most 3 MB from a host that compresses nothing, including the offline cache", async (context) => {
+  const bytes = await firstVisit([]);
+  context.diagnostic(`a first visit loads ${Math.round(bytes / 1_000)} kB from such a host`);
+  assert.ok(bytes <= 3_000_000, `${bytes} bytes`);
+});
+
 test("the single file is at most 5.8 MB", () => {
   const { size } = statSync(`${site}/raftwerk.html`);
   assert.ok(size <= 5_800_000, `${size} bytes`);

@@ -1,6 +1,6 @@
 // Runs searches and experiments in a worker. Stopping one terminates the worker; an idle worker takes the next task.
 
-import { assets, assetUrl } from "./assets.js";
+import { assets, assetUrl, singleFile } from "./assets.js";
 import { onText, send } from "./events.js";
 import { forWorker, startWorker } from "./programs.js";
 import { offerRetry, withdrawRetry } from "./retry.js";
@@ -11,10 +11,12 @@ let earlyTask = "";
 let start = (task) => { earlyTask = task; };
 onText("hunt", (task) => start(task));
 
-/** @param {{ js: string, wasm: string }} program The URLs of the page's own program, which the worker loads again. */
+/** @typedef {{ js: string, wasm: string, module: WebAssembly.Module }} Program The page's own: its URLs, and its compiled wasm. */
+
+/** @param {Program} program The worker runs it too, without downloading the wasm again. */
 export function connectWorker(program) {
   const url = assetUrl("hunter.js");
-  const files = () => ({ js: program.js, wasm: forWorker(program.wasm), assets: new Map([...assets.keys()].map((name) => [name, forWorker(name)])) });
+  const files = () => ({ js: program.js, wasm: singleFile ? forWorker(program.wasm) : program.module, assets: new Map([...assets.keys()].map((name) => [name, forWorker(name)])) });
   /** @type {Worker | undefined} */
   let worker;
   let isIdle = false;

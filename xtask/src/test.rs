@@ -123,6 +123,7 @@ pub(crate) fn test(options: &Options) -> Result<()> {
             if !options.no_build {
                 release_site(/* base_url */ None)?;
             }
+            set_up_other_browsers()?;
             step("hosting tests", || {
                 run_node_tests("test hosting", &mut node_test(name_pattern)?, &[HOSTING_TESTS.into()])
             })

@@ -135,8 +135,11 @@ impl Site {
     }
 
     /// Adds `NAME.gz` for each file that compression shrinks, for servers that send precompressed files. Existing `.gz`
-    /// and `.br` copies are not compressed again.
+    /// and `.br` copies are not compressed again. The page is told of the copies, so that it can fetch its wasm's itself.
     pub fn compress(&mut self) -> Result<()> {
+        if let Some(page) = self.files.get_mut("index.html") {
+            *page = str::from_utf8(page)?.replace(r#"" data-wasm="#, r#"" data-has-gzip data-wasm="#).into_bytes();
+        }
         let mut compressed_files = BTreeMap::new();
         for (name, content) in self.files.iter().filter(|(name, _)| !is_precompressed(name)) {
             let mut encoder = GzEncoder::new(Vec::new(), Compression::best());

@@ -2,7 +2,8 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { ask, button, inspector, menu, moment, node, pass, skipBeats, until } from "./browser.mjs";
+import { action, ask, button, headline, inspector, menu, moment, node, pass, skipBeats, until } from "./browser.mjs";
+import { DEVICES, centreOf, clickerOf } from "./pointer.mjs";
 import { openScenario, setUp } from "./visitor.mjs";
 
 const visit = setUp();
@@ -13,6 +14,31 @@ test("a double click answers once", async (t) => {
   await node(page, 3).dblclick();
   await page.locator(".guess-flag").waitFor();
   assert.equal(await inspector(page).count(), 0);
+});
+
+test("the second half of a double click hits nothing that has appeared beneath it, but repeats an unchanged button", async (t) => {
+  const page = await visit(t, "", DEVICES.laptop);
+  const click = await clickerOf(page);
+  const doubleClick = async (target) => {
+    const point = await centreOf(target);
+    for (const clickCount of [1, 2]) {
+      await page.mouse.move(...point);
+      await page.mouse.down({ clickCount });
+      await page.mouse.up({ clickCount });
+      await pass(page, 120);
+    }
+    await pass(page, 600);
+  };
+  await click("Force timeout", 1, "Deliver all", "Write", [1, 3]);
+  await doubleClick(action(page, "Block link"));
+  assert.equal(await page.locator(".link-wall").count(), 1);
+  await doubleClick(button(page, "Heal"));
+  assert.ok(await button(page, "Partition").isVisible() && !await button(page, "Split").isVisible());
+  await click("Crash");
+  await doubleClick(node(page, 5));
+  assert.equal(await inspector(page).count(), 0);
+  await doubleClick(button(page, "Write"));
+  assert.match(await headline(page), /x = 3/);
 });
 
 for (const viewport of [{ width: 1366, height: 650 }, { width: 390, height: 664 }]) {

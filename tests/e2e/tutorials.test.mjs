@@ -102,9 +102,22 @@ test("the lecture is played to its end with the right arrow, and fits a laptop's
   assert.deepEqual(cards.filter((card) => card.isCut), []);
   await page.keyboard.press("ArrowUp");
   assert.doesNotMatch(await page.locator(".lesson").textContent(), /What to remember/);
-  await pass(page, 320);
+});
+
+test("the lecture starts as quoted, goes on by Enter in full screen, and leaves full screen with Exit", async (t) => {
+  const page = await visit(t, teaching.link("the lecture"), NEW_USER);
+  const isFullScreen = () => page.evaluate(() => document.fullscreenElement !== null);
+  const card = () => page.locator(".lesson").textContent();
+  await teaching.shows(page, "Raft in three minutes · 1 of 33");
   await button(page, "Full screen").click();
-  await until(page, "full screen", () => page.evaluate(() => document.fullscreenElement !== null));
+  await until(page, "full screen", isFullScreen);
+  await pass(page, 320);
+  const before = await card();
+  await page.keyboard.press("Enter");
+  await until(page, "the next sentence", async () => await card() !== before);
+  assert.ok(await isFullScreen());
+  await button(page, "Exit").click();
+  await until(page, "the window", async () => !await isFullScreen());
 });
 
 test("the lecture fits a projector, follows its timetable, and plays offline from a saved file", async (t) => {

@@ -92,3 +92,21 @@ export function watchPage(root, onChange) {
   addEventListener("pointerdown", () => { usesKeyboard = false; }, true);
   remember();
 }
+
+/**
+ * In a presentation, a clicked button gives the focus back to the text. Space and Enter would otherwise press it again,
+ * instead of going on with the lecture. A button keeps the focus inside a panel, and while its own menu is open.
+ * @param {Element} root
+ */
+export function leaveKeysToPresentation(root) {
+  addEventListener("click", ({ detail, target }) => {
+    const button = target instanceof Element ? target.closest("button") : null;
+    if (detail === 0 || !button || document.documentElement.dataset.view !== "projector") return;
+    // The page handles the click first.
+    setTimeout(() => {
+      if (document.activeElement !== button || button.matches("[aria-expanded=true], :is(dialog, .drawer, .inspector) *")) return;
+      button.blur();
+      focusFirst([...root.querySelectorAll(".narration h1")]);
+    });
+  });
+}

@@ -4,8 +4,10 @@ import { connectAccessibility } from "./accessibility.js";
 import { singleFile } from "./assets.js";
 import { connectClipboard } from "./clipboard.js";
 import { connectDownloads } from "./download.js";
+import { guardDoubleClicks } from "./double-click.js";
 import { connectHost } from "./embed.js";
 import { connectFiles } from "./files.js";
+import { leaveKeysToPresentation } from "./focus.js";
 import { connectForms } from "./forms.js";
 import { guardLessonInput } from "./lesson-input.js";
 import { connectLogs } from "./logs.js";
@@ -19,13 +21,15 @@ import { connectWorker } from "./worker.js";
 export { fetchAsset, prefetchLanguage } from "./assets.js";
 
 /**
- * @param {{ js: string, wasm: string }} program The URLs of the page's program.
+ * @param {import("./worker.js").Program} program
  * @param {string} language
  */
 export function connect(program, language) {
   const root = /** @type {Element} */ (document.getElementById("page"));
   tolerateTranslation(root);
+  guardDoubleClicks(root);
   guardLessonInput(root);
+  leaveKeysToPresentation(root);
   connectAccessibility(root);
   connectClipboard();
   connectDownloads();

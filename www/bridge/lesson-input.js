@@ -1,15 +1,12 @@
-// A lesson replaces its controls at every step. This module drops a repeated press that was meant for the previous controls.
+// A lesson replaces its controls at every step. This module drops a repeated key that was meant for the previous controls.
 
 const SETTLE_MS = 300;
-/** The usual limit of operating systems for a double click. */
-const DOUBLE_CLICK_MS = 500;
-const SAME_SPOT_PX = 24;
 
 /**
  * Identifies the chapter and its current controls; empty outside a lesson.
  * @param {Element} root
  */
-function describeControls(root) {
+export function describeControls(root) {
   const lesson = root.querySelector(".lesson");
   if (!lesson) return "";
   const chapter = lesson.querySelector("progress")?.value;
@@ -26,7 +23,6 @@ function drop(event) {
 export function guardLessonInput(root) {
   let controls = describeControls(root);
   let changedAt = -Infinity;
-  let lastClick = { x: -Infinity, y: -Infinity };
   /** @type {EventTarget | null} The target of the last key press, unless a click followed it. */
   let lastKeyTarget = null;
 
@@ -38,13 +34,7 @@ export function guardLessonInput(root) {
 
   addEventListener("click", (event) => {
     // Keyboards and assistive technology click with a count of 0.
-    if (event.detail === 0) return;
-    const elapsed = performance.now() - changedAt;
-    // Not every touch browser counts taps.
-    const isSameSpot = matchMedia("(pointer: coarse)").matches && Math.hypot(event.x - lastClick.x, event.y - lastClick.y) < SAME_SPOT_PX;
-    if ((event.detail > 1 && elapsed < DOUBLE_CLICK_MS) || (isSameSpot && elapsed < SETTLE_MS)) drop(event);
-    lastClick = event;
-    lastKeyTarget = null;
+    if (event.detail > 0) lastKeyTarget = null;
   }, true);
 
   addEventListener("keydown", (event) => {

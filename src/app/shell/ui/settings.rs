@@ -30,6 +30,11 @@ pub fn apply(preferences: Choices) {
         SystemOverride::No => "light",
     };
     browser::set_root_attributes(theme, display_mode);
+    // Only presentation mode has a button for full screen, so both end together.
+    let document = gloo_utils::document();
+    if !preferences.is_projector && document.fullscreen_element().is_some() {
+        document.exit_fullscreen();
+    }
 }
 
 /// Selects the language of the text and the document.

@@ -5,8 +5,8 @@ self.isUnsupported = !(self.WebAssembly && self.DecompressionStream && CSS.suppo
 
 if (self.isUnsupported) {
   const notices = [
-    ["en", "This browser cannot run Raftwerk", "It needs Safari 16.4, Firefox 115, Chrome 109 or later, with WebAssembly enabled.", "Read the lessons as articles"],
-    ["zh", "这个浏览器无法运行 Raftwerk", "需要 Safari 16.4、Firefox 115、Chrome 109 或更新版本，并启用 WebAssembly。", "以文章形式阅读课程"],
+    ["en", "This browser cannot run Raftwerk", "It needs Safari 16.4, Firefox 115, Chrome 109 or later, with WebAssembly enabled. On an Apple device in Lockdown Mode, exclude this site from that mode.", "Read the lessons as articles"],
+    ["zh", "这个浏览器无法运行 Raftwerk", "需要 Safari 16.4、Firefox 115、Chrome 109 或更新版本，并启用 WebAssembly。如果 Apple 设备开启了锁定模式，请将本网站排除在该模式之外。", "以文章形式阅读课程"],
   ];
   const showNotice = () => {
     const box = document.getElementById("panic");

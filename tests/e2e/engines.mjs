@@ -2,6 +2,7 @@
 // Everything else the tests work out from these, so that each engine needs only a few lines here.
 
 import { spawn } from "node:child_process";
+import { readFileSync, readdirSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
 import assert from "node:assert/strict";
 import { DEADLINE_MS, chrome, isSandboxed, load } from "./browser.mjs";
@@ -38,21 +39,50 @@ async function bidi(browser, options) {
 
 let launched = 0;
 
-/** WebKit speaks the older WebDriver, and needs a screen. */
-async function webkit() {
+/** What WebKit's driver answers once the process of its page has died. */
+const DEAD_PAGE = /Could not parse script result|session deleted because of page crash|page crash or hang/i;
+
+class DeadPageError extends Error {}
+
+function descendantsOf(pid) {
+  const children = readdirSync(`/proc/${pid}/task`).flatMap((thread) => readFileSync(`/proc/${pid}/task/${thread}/children`, "utf8").split(" "));
+  return children.filter(Boolean).map(Number).flatMap((child) => [child, ...descendantsOf(child)]);
+}
+
+const isWebProcess = (pid) => readFileSync(`/proc/${pid}/comm`, "utf8").startsWith("WebKitWebProces");
+
+/**
+ * Runs a test's body with a new page, and once more if that page's process dies. WebKitGTK's interpreter for x86-64
+ * reloads two registers from below the stack pointer after a call, where a signal can overwrite them.
+ * @param {import("node:test").TestContext} context
+ */
+export async function withPage(context, launch, body) {
+  for (let attempt = 1; ; attempt += 1) {
+    const page = await launch();
+    try {
+      return await body(page);
+    } catch (error) {
+      if (!(error instanceof DeadPageError) || attempt > 1) throw error;
+      context.diagnostic(`The page's process died, so the test was repeated: ${error.message}`);
+    } finally {
+      await page.close();
+    }
+  }
+}
+
+/** WebKit speaks the older WebDriver, and needs a screen. `environment` has further variables for its processes. */
+async function webkit(environment = {}) {
   launched += 1;
   const display = `:${100 * (1 + process.pid % 500) + launched}`;
   const port = await freePort();
   const screen = spawn(XVFB_PATH, [display, "-screen", "0", "1400x1000x24", "-nolisten", "tcp"], { stdio: "ignore" });
   // Without a GPU, compositing halves the frame rate.
   const graphics = { DISPLAY: display, LIBGL_ALWAYS_SOFTWARE: "1", WEBKIT_DISABLE_COMPOSITING_MODE: "1" };
-  // WebKitGTK 2.50's newer wasm interpreter reloads two registers from below the stack pointer after a call, where a signal
-  // can overwrite them. That crashes an occasional page, which the driver reports as "Could not parse script result".
-  const olderInterpreter = { JSC_useWasmIPInt: "false" };
-  const driver = spawn(WEBKIT_DRIVER, [`--port=${port}`], { stdio: "ignore", env: { ...process.env, ...graphics, ...olderInterpreter, ...(!isSandboxed && { WEBKIT_DISABLE_SANDBOX_THIS_IS_DANGEROUS: "1" }) } });
+  const driver = spawn(WEBKIT_DRIVER, [`--port=${port}`], { stdio: "ignore", env: { ...process.env, ...graphics, ...environment, ...(!isSandboxed && { WEBKIT_DISABLE_SANDBOX_THIS_IS_DANGEROUS: "1" }) } });
   const call = async (method, path, body) => {
     const answer = await fetch(`http://127.0.0.1:${port}${path}`, { method, body: body && JSON.stringify(body), signal: AbortSignal.timeout(DEADLINE_MS) });
     const { value } = await answer.json();
+    if (value?.error && DEAD_PAGE.test(value.message)) throw new DeadPageError(value.message);
     assert.ok(!value?.error, `${path}: ${value?.message}`);
     return value;
   };
@@ -73,6 +103,7 @@ async function webkit() {
     run: (script, ...args) => call("POST", `${path}/execute/async`, { script: `const done = arguments[arguments.length - 1]; Promise.resolve((${script})(...Array.from(arguments).slice(0, -1))).then(done);`, args }),
     press: (x, y) => actions("mouse", "pointer", [{ type: "pointerMove", duration: 0, x: Math.round(x), y: Math.round(y) }, { type: "pointerDown", button: 0 }, { type: "pointerUp", button: 0 }]),
     type: (key) => actions("keys", "key", ["keyDown", "keyUp"].map((type) => ({ type, value: keys[key] ?? key }))),
+    killProcess: () => descendantsOf(driver.pid).filter(isWebProcess).forEach((pid) => process.kill(pid, "SIGKILL")),
     close: async () => { await call("DELETE", path).catch(() => {}); driver.kill(); screen.kill(); },
   };
 }

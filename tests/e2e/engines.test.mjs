@@ -4,7 +4,7 @@ import { after, test } from "node:test";
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { serve, site } from "./browser.mjs";
-import { ask, closeBrowsers, engines, has, press, recordErrors, text, wait } from "./engines.mjs";
+import { ask, closeBrowsers, engines, has, press, recordErrors, text, wait, withPage } from "./engines.mjs";
 
 /** What stands on the page, language by language. */
 const languages = {
@@ -50,87 +50,89 @@ const crash = async (page, id, what) => {
   await wait(`the crash of node ${id}`, () => page.run("(it) => !!document.querySelector(it)?.classList.contains('down')", node(id)));
 };
 
+/** A link carries digests of its run. The page gives it back with those that it has worked out itself. */
+async function opensGoldenLinks(page) {
+  await page.go(`${server.address}?embed`);
+  await ready(page);
+  const opened = [];
+  for (const open of golden) opened.push((await ask(page, { open })).link);
+  assert.ok(golden.length > 70);
+  assert.deepEqual(opened, golden);
+}
+
 for (const [name, launch] of Object.entries(engines)) {
   const skip = !has[name] && `${name} is not installed`;
 
   for (const [language, words] of Object.entries(languages)) {
-    test(`${name}, ${language}: an election, a crash, a way back, a write, a cut, a reload`, { skip }, async () => {
-      const page = await launch();
-      try {
-        await page.go(`${server.address}?lang=${language}`);
-        // Whoever has been here before sees no lesson first.
-        await page.run("() => { localStorage.setItem('raftwerk.lessons.1', ''); localStorage.removeItem('raftwerk.run.1'); }");
-        await page.go(`${server.address}?lang=${language}&again`);
-        await ready(page);
-        await press(page, "button", words.begin);
-        const first = await leads(page, words);
-        await ask(page, "pause");
-        await crash(page, first, words.crash);
-        await ask(page, "play");
-        const second = await leads(page, words);
-        assert.notEqual(second, first);
-        // While the run plays, the narration can move a button between aiming and clicking.
-        await ask(page, "pause");
-        await press(page, "button", words.undo);
-        // WebKit's driver returns before the page has handled the click.
-        await wait("the undo", () => page.run("() => !document.querySelector('.node.down')"));
-        assert.equal(await leads(page, words), first);
-        await choose(page, first, words.write);
-        await ask(page, "play");
-        await wait("the write", async () => (await headline(page)).startsWith(words.done));
-        await ask(page, "pause");
-        await choose(page, first, words.cut);
-        await ask(page, "play");
-        await wait("two leaders", async () => words.two.test(await headline(page)));
-        await ask(page, "pause");
-        await wait("the partition", () => page.run("() => Boolean(document.querySelector('.stage .partition'))"));
-        await press(page, "button", words.mend);
-        await wait("the healed network", () => page.run("() => !document.querySelector('.stage .partition')"));
-        await ask(page, "play");
-        await wait("one leader", () => page.run("() => document.querySelectorAll('.node.leader').length === 1"));
-        await ask(page, "pause");
-        const kept = await page.run("() => localStorage.getItem('raftwerk.run.1')");
-        assert.match(kept, /^1\./);
-        await page.go(`${server.address}?lang=${language}`);
-        await ready(page);
-        await wait("the stored run", () => page.run("() => !!document.querySelector('.node.leader') && !!document.querySelector('.node-table [data-term]')"));
-        assert.deepEqual(await page.faults(), []);
-      } finally { await page.close(); }
-    });
+    test(`${name}, ${language}: an election, a crash, a way back, a write, a cut, a reload`, { skip }, (context) => withPage(context, launch, async (page) => {
+      await page.go(`${server.address}?lang=${language}`);
+      // Whoever has been here before sees no lesson first.
+      await page.run("() => { localStorage.setItem('raftwerk.lessons.1', ''); localStorage.removeItem('raftwerk.run.1'); }");
+      await page.go(`${server.address}?lang=${language}&again`);
+      await ready(page);
+      await press(page, "button", words.begin);
+      const first = await leads(page, words);
+      await ask(page, "pause");
+      await crash(page, first, words.crash);
+      await ask(page, "play");
+      const second = await leads(page, words);
+      assert.notEqual(second, first);
+      // While the run plays, the narration can move a button between aiming and clicking.
+      await ask(page, "pause");
+      await press(page, "button", words.undo);
+      // WebKit's driver returns before the page has handled the click.
+      await wait("the undo", () => page.run("() => !document.querySelector('.node.down')"));
+      assert.equal(await leads(page, words), first);
+      await choose(page, first, words.write);
+      await ask(page, "play");
+      await wait("the write", async () => (await headline(page)).startsWith(words.done));
+      await ask(page, "pause");
+      await choose(page, first, words.cut);
+      await ask(page, "play");
+      await wait("two leaders", async () => words.two.test(await headline(page)));
+      await ask(page, "pause");
+      await wait("the partition", () => page.run("() => Boolean(document.querySelector('.stage .partition'))"));
+      await press(page, "button", words.mend);
+      await wait("the healed network", () => page.run("() => !document.querySelector('.stage .partition')"));
+      await ask(page, "play");
+      await wait("one leader", () => page.run("() => document.querySelectorAll('.node.leader').length === 1"));
+      await ask(page, "pause");
+      const kept = await page.run("() => localStorage.getItem('raftwerk.run.1')");
+      assert.match(kept, /^1\./);
+      await page.go(`${server.address}?lang=${language}`);
+      await ready(page);
+      await wait("the stored run", () => page.run("() => !!document.querySelector('.node.leader') && !!document.querySelector('.node-table [data-term]')"));
+      assert.deepEqual(await page.faults(), []);
+    }));
 
-    test(`${name}, ${language}: the first lesson`, { skip }, async () => {
-      const page = await launch();
-      try {
-        await page.go(`${server.address}?lang=${language}&lesson=who-leads`);
-        await ready(page);
-        await skipBeats(page, words);
-        await wait("the question", async () => await headline(page) === words.question);
-        assert.equal(await page.run("() => document.documentElement.lang"), language);
-        await press(page, node(2));
-        await skipBeats(page, words);
-        await seen(page, words.guessed);
-        await page.go(`${server.address}?lang=${language}&lesson=who-leads&chapter=4`);
-        await skipBeats(page, words);
-        await seen(page, words.second);
-        await press(page, node(2));
-        await skipBeats(page, words);
-        await seen(page, words.right);
-        await press(page, ".lesson .primary");
-        await press(page, ".choices.long button");
-        await press(page, ".lesson .primary");
-        await seen(page, words.task);
-        for (const id of [2, 3]) await crash(page, id, words.crash);
-        await seen(page, words.did);
-        await press(page, ".lesson .primary");
-        await seen(page, words.challenge);
-        assert.deepEqual(await page.faults(), []);
-      } finally { await page.close(); }
-    });
+    test(`${name}, ${language}: the first lesson`, { skip }, (context) => withPage(context, launch, async (page) => {
+      await page.go(`${server.address}?lang=${language}&lesson=who-leads`);
+      await ready(page);
+      await skipBeats(page, words);
+      await wait("the question", async () => await headline(page) === words.question);
+      assert.equal(await page.run("() => document.documentElement.lang"), language);
+      await press(page, node(2));
+      await skipBeats(page, words);
+      await seen(page, words.guessed);
+      await page.go(`${server.address}?lang=${language}&lesson=who-leads&chapter=4`);
+      await skipBeats(page, words);
+      await seen(page, words.second);
+      await press(page, node(2));
+      await skipBeats(page, words);
+      await seen(page, words.right);
+      await press(page, ".lesson .primary");
+      await press(page, ".choices.long button");
+      await press(page, ".lesson .primary");
+      await seen(page, words.task);
+      for (const id of [2, 3]) await crash(page, id, words.crash);
+      await seen(page, words.did);
+      await press(page, ".lesson .primary");
+      await seen(page, words.challenge);
+      assert.deepEqual(await page.faults(), []);
+    }));
   }
 
-  test(`${name}: a dropped recording shows its first violation and opens in the replay`, { skip }, async (context) => {
-    const page = await launch();
-    context.after(() => page.close());
+  test(`${name}: a dropped recording shows its first violation and opens in the replay`, { skip }, (context) => withPage(context, launch, async (page) => {
     await page.go(`${server.address}?lang=en`);
     await ready(page);
     await page.run(`(base64) => {
@@ -144,27 +146,39 @@ for (const [name, launch] of Object.entries(engines)) {
     await press(page, "button", "Show in the replay");
     assert.ok((await wait("the replay", () => text(page, ".violation"))).startsWith(finding));
     assert.deepEqual(await page.faults(), []);
-  });
+  }));
 
-  test(`${name}: an uncaught error is reported, even after navigation`, { skip }, async (context) => {
+  test(`${name}: an uncaught error is reported, even after navigation`, { skip }, (context) => withPage(context, launch, async (page) => {
     const faulty = await serve(site, { prelude: `${recordErrors}; if (location.search === "?fail") throw new Error("planted")` });
-    const page = await launch();
-    context.after(async () => { await page.close(); await faulty.close(); });
+    context.after(faulty.close);
     await page.go(`${faulty.address}?fail`);
     await page.go(faulty.address);
     assert.match((await page.faults()).join(), /planted/);
-  });
+  }));
 
-  test(`${name}: every link that must open for ever opens as the same run`, { skip }, async () => {
-    const page = await launch();
-    try {
-      await page.go(`${server.address}?embed`);
-      await ready(page);
-      // A link carries digests of its run. The page gives it back with those that it has worked out itself.
-      const opened = [];
-      for (const open of golden) opened.push((await ask(page, { open })).link);
-      assert.ok(golden.length > 70);
-      assert.deepEqual(opened, golden);
-    } finally { await page.close(); }
-  });
+  test(`${name}: every link that must open for ever opens as the same run`, { skip }, (context) => withPage(context, launch, opensGoldenLinks));
 }
+
+// An iPhone has no JIT compiler on a site without HTTPS.
+test("WebKit without its JIT compiler opens every released link as the same run", { skip: !has.WebKit && "WebKit is not installed" }, (context) =>
+  withPage(context, () => engines.WebKit({ JSC_useJIT: "false" }), opensGoldenLinks));
+
+test("a test is repeated once, and only if its page's process has died", { skip: !has.WebKit && "WebKit is not installed" }, async () => {
+  const attempts = async (work) => {
+    const reports = [];
+    let count = 0;
+    await withPage({ diagnostic: (report) => reports.push(report) }, engines.WebKit, async (page) => {
+      count += 1;
+      await page.go(`${server.address}icon.svg`);
+      await work(page, count);
+    }).catch(() => reports.push("failed"));
+    return [count, reports.map((report) => report.slice(0, 23))];
+  };
+  const die = async (page) => {
+    page.killProcess();
+    await page.run("() => true");
+  };
+  assert.deepEqual(await attempts((page, count) => count === 1 && die(page)), [2, ["The page's process died"]]);
+  assert.deepEqual(await attempts(die), [2, ["The page's process died", "failed"]]);
+  assert.deepEqual(await attempts(() => assert.fail()), [1, ["failed"]]);
+});

@@ -237,10 +237,8 @@ test("a saved homework works in the frames of course platforms, and names itself
 for (const [name, launch] of Object.entries(driver.engines)) {
   const options = { skip: !driver.has[name] && `${name} is not installed` };
 
-  test(`${name}: a saved file has the same moment, lessons, experiments, log import and the manual`, options, async (t) => {
+  test(`${name}: a saved file has the same moment, lessons, experiments, log import and the manual`, options, (t) => driver.withPage(t, launch, async (page) => {
     const { file, link } = await saveElection(t);
-    const page = await launch();
-    t.after(() => page.close());
     const shown = (selector) => driver.wait(selector, () => driver.text(page, selector));
     const press = (selector, text) => driver.press(page, selector, text);
     const seen = (words) => driver.wait(words, async () => (await driver.text(page, "#page")).includes(words));
@@ -282,7 +280,7 @@ for (const [name, launch] of Object.entries(driver.engines)) {
     // A script fails while the browser navigates.
     await driver.wait("the next page", () => driver.text(page, "#nginx").catch(() => ""));
     assert.deepEqual(await page.faults(), []);
-  });
+  }));
 }
 
 test("the first screen leads into the story offline", async (t) => {

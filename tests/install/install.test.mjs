@@ -115,10 +115,14 @@ async function assertCommandWorks(binary) {
   await assertPageWorks(pathToFileURL(file).href);
 }
 
-function npmInstall(specifier) {
+/** The major versions of npm that the package is installed with. npm 12 needs a newer Node.js than the tests do. */
+const NPM_VERSIONS = { 11: ["npm@11"], 12: ["node@24", "npm@12"] };
+
+function npmInstall(npmVersion, ...args) {
   const cwd = newDirectory();
   writeFileSync(join(cwd, "package.json"), '{ "private": true }');
-  execute("npm", ["install", "--no-audit", "--no-fund", specifier], { cwd, env: { ...process.env, CARGO_TARGET_DIR: wasmTargetDir } });
+  const tools = NPM_VERSIONS[npmVersion].flatMap((tool) => ["--package", tool]);
+  execute("npx", ["--yes", ...tools, "--", "npm", "install", "--no-audit", "--no-fund", ...args], { cwd, env: { ...process.env, CARGO_TARGET_DIR: wasmTargetDir } });
   return cwd;
 }
 
@@ -173,8 +177,6 @@ test("the binary archive", () => {
   return assertCommandWorks(join(unpack(`${name}.tar.gz`), name, "raftwerk"));
 });
 
-test("npm install from the tarball", () => assertPackageWorks(npmInstall(released(`raftwerk-${version}.tgz`))));
-
 test("cargo install from the crates", () => {
   const sources = newDirectory();
   const crate = (name) => join(unpack(`${name}-${version}.crate`, sources), `${name}-${version}`);
@@ -199,4 +201,7 @@ test("cargo install from Git, which names a missing wasm target", () => assertCo
   return cargoInstall(args, { RAFTWERK_WASM_TARGET_DIR: wasmTargetDir });
 })));
 
-test("npm install from Git", () => assertPackageWorks(withClone((url) => npmInstall(`git+${url}`))));
+for (const npmVersion of Object.keys(NPM_VERSIONS)) {
+  test(`npm ${npmVersion} installs the package from the tarball`, () => assertPackageWorks(npmInstall(npmVersion, released(`raftwerk-${version}.tgz`))));
+  test(`npm ${npmVersion} installs the package from Git`, () => assertPackageWorks(withClone((url) => npmInstall(npmVersion, "--allow-git=root", `git+${url}`))));
+}

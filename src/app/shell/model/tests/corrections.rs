@@ -114,3 +114,22 @@ fn a_follow_up_question_marks_what_it_is_about_without_a_speech_bubble() {
         }
     }
 }
+
+#[test]
+fn a_correction_does_not_give_its_answer_twice() {
+    let cases = [
+        ("replace-a-controller", 1, "With four voters"),
+        ("snapshots", 0, "The snapshot stores"),
+        ("snapshots", 1, "Node 3 lacks"),
+    ];
+    for (name, chapter, opening) in cases {
+        let unit = UNITS.iter().find(|unit| unit.lesson.name == name).unwrap();
+        let cards = (0..2).map(|choice| {
+            let mut visit = open(unit, chapter, false, 0).unwrap();
+            visit.answer(Effect::Lesson(LessonMsg::Guess(StudentResponse::Choice(choice))));
+            visit.card()
+        });
+        let card = cards.into_iter().find(|card| card.verdict == Some(Verdict::Incorrect)).unwrap();
+        assert!(card.headline.starts_with("The answer is") && card.text.plain(&[]).starts_with(opening), "{card:?}");
+    }
+}

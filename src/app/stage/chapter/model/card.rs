@@ -16,6 +16,7 @@ use crate::app::common::view::counterexample::counterexample_link;
 use crate::app::common::view::wording::{self, language};
 use crate::app::stage::narration::view::summary::{Narration, headline_with_reason};
 use crate::app::stage::playback::model::player::TimeMsg;
+use crate::app::stage::playback::model::speed::word_count;
 use crate::app::stage::run::model::branch_message::BranchMsg;
 use crate::app::stage::run::model::context::RunContext;
 use crate::app::stage::run::model::effect::Effect;
@@ -165,6 +166,17 @@ fn scenario_chapter_card(run: RunContext<'_>, session: &Session, narration: &Nar
     })
 }
 
+/// Whether a sentence says no more than an answer, as in "Still none" or "The value is 5". A second clause adds something,
+/// and so does a number, such as that of a node.
+fn only_restates(sentence: &str, answer: &str) -> bool {
+    const OTHER_WORDS_MAX: usize = 4;
+    let sentence = sentence.to_lowercase();
+    let Some((before, after)) = sentence.split_once(&answer.to_lowercase()) else { return false };
+    let other_words = format!("{before} {after}");
+    word_count(&other_words) <= OTHER_WORDS_MAX
+        && !other_words.contains(|letter: char| letter.is_ascii_digit() || [',', '，'].contains(&letter))
+}
+
 /// The current chapter of a lesson or a walkthrough.
 struct LessonChapter<'a> {
     session: &'a Session,
@@ -291,10 +303,19 @@ impl LessonChapter<'_> {
     fn explanation(&self) -> &str {
         let text = &self.course.words().then;
         match (self.chosen_text().and(self.missed_choice()), text.split_once(". ").or_else(|| text.split_once('。'))) {
-            (Some(answer), Some((opening, rest))) if opening.to_lowercase() == answer.to_lowercase() => {
+            (Some(answer), Some((opening, rest))) if self.is_restatement(opening, answer) && !rest.is_empty() => {
                 rest.trim_start()
             }
             _ => text,
+        }
+    }
+
+    /// A few words of a walkthrough's author may well add something, so only the answer itself is left out there.
+    fn is_restatement(&self, sentence: &str, answer: &str) -> bool {
+        if self.course.chapter().is_some() {
+            only_restates(sentence, answer)
+        } else {
+            sentence.to_lowercase() == answer.to_lowercase()
         }
     }
 

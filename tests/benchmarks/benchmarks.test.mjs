@@ -9,7 +9,7 @@ import { execute } from "../e2e/programs.mjs";
 
 const filesIn = (folder) => readdirSync(new URL(`../${folder}`, import.meta.url)).map((name) => `${folder}/${name}`);
 const scripts = [
-  ...filesIn("benchmarks").filter((path) => path.endsWith(".mjs") && !/(\/size|\/slow-network|\.test)\.mjs$/.test(path)),
+  ...filesIn("benchmarks").filter((path) => path.endsWith(".mjs") && !/(\/size|\/slow-network|\/visit|\.test)\.mjs$/.test(path)),
   ...filesIn("e2e").filter((path) => path.includes("/bench-")),
 ];
 

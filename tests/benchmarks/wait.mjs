@@ -2,9 +2,10 @@
 // An optional argument names another checkout with dist/, whose visits take turns with these.
 
 import { join } from "node:path";
-import { launch, open, serve, site } from "../e2e/browser.mjs";
+import { launch, serve, site } from "../e2e/browser.mjs";
 import { sized } from "./size.mjs";
 import { slowNetwork } from "./slow-network.mjs";
+import { median, visit } from "./visit.mjs";
 
 const VISITS = sized(5, 1);
 const NETWORKS = sized(
@@ -17,41 +18,6 @@ const ENTRANCES = {
   "lesson": "?lesson=two-leaders&chapter=2",
 };
 
-/** Runs in the page. Content counts from the first frame that has it, and a header alone is no content. */
-function watch() {
-  const drawn = (selector) => new Promise((resolve) => {
-    const check = () => {
-      if (document.querySelector(selector)?.checkVisibility({ visibilityProperty: true })) setTimeout(() => resolve(performance.now()));
-      else requestAnimationFrame(check);
-    };
-    requestAnimationFrame(check);
-  });
-  const program = "main:not(.first) .stage .node";
-  window.moments = {
-    content: drawn(`html:not(.again) .first h1, .opening-screen h1, ${program}`),
-    still: drawn(`html:not(.again) .first h1, .opening-screen img, ${program}`),
-    usable: drawn(program),
-  };
-}
-
-async function visit(browser, server, entrance) {
-  const sentBefore = server.sent();
-  const { page, done } = await open(browser, server.address + entrance, {
-    real: true, lessons: true, reducedMotion: "no-preference", serviceWorkers: "allow", script: watch,
-    // Otherwise `open` would poll the page until it is ready.
-    before: () => {},
-  });
-  const times = await page.evaluate(async () => {
-    const { content, still, usable } = window.moments;
-    return { content: await content, still: await still, usable: await usable };
-  });
-  await page.evaluate(() => navigator.serviceWorker.ready);
-  const size = (server.sent() - sentBefore) / 1_000;
-  await done();
-  return { ...times, size };
-}
-
-const median = (visits, key) => Math.round(visits.map((it) => it[key]).sort((a, b) => a - b)[VISITS >> 1]);
 const ratio = (visits, others, key) => (median(visits, key) / median(others, key)).toFixed(2);
 
 const sites = [site, ...process.argv[2] ? [join(process.argv[2], "dist")] : []];

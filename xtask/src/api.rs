@@ -9,8 +9,8 @@ use anyhow::{Context, Result, ensure};
 use raftwerk_site::Site;
 use std::path::{Path, PathBuf};
 
-/// The commit of release 1.8.0. Update it after each release, so that the additions are protected too.
-const BASELINE_COMMIT: &str = "248335c25415cab5458dc09ec16824f24a5608d3";
+/// The commit of release 1.9.0. Update it after each release, so that the additions are protected too.
+const BASELINE_COMMIT: &str = "f2b047b4fcf13906b6e602b6f7c84f20be402bf9";
 
 /// The crates in `crates/` that are API only through the library. The engine is also released under its own name.
 const MERGED_CRATES: [&str; 2] = ["core", "trace"];

@@ -43,7 +43,8 @@ test("a recorded wave travels, and watching ends at the shared moment", async (t
   const { select } = await pointerOf(page, DEVICES.laptop);
   const shared = await position(page);
   await select(button(page, "Watch from the start"));
-  await pass(page, 700);
+  await until(page, "the first timeout", async () => await position(page) === 1);
+  await pass(page, 1_100);
   const length = () => page.locator(".message .trail").first().evaluate((path) => path.getTotalLength());
   const resting = await length();
   await pass(page, 600);

@@ -13,7 +13,8 @@ use serde::{Deserialize, Deserializer, Serialize};
 
 const ANY_NODE: u8 = 0;
 
-/// A condition that can hold at a moment. Nodes count from 1, and node 0 means any node. Offsets count from 0.
+/// A condition that can hold at a moment. Nodes count from 1, and node 0 means any node. Offsets count from 0, except that
+/// the npm package takes Raft's indexes, which count from 1.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(all(feature = "typescript", target_arch = "wasm32"), derive(tsify::Tsify))]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]

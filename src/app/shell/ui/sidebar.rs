@@ -222,7 +222,12 @@ pub fn sidebar(
                         <p class="title asked">{ note }</p>
                     }
                     { content }
-                    <p class="quotation spoken" data-announce="true">{ quotation }</p>
+                    <p
+                        class="quotation spoken"
+                        data-announce="true"
+                    >
+                        { quotation }
+                    </p>
                     if let Some((card, context)) = inspection.zip(callbacks.panel_context(page)) {
                         { with_form(page, callbacks, inspector::ui::card::inspector(card, &context)) }
                     }

@@ -96,15 +96,25 @@ pub fn NarrationPanel(props: &NarrationPanelProps) -> Html {
     let alarm = violation_step.map(|_| "alarm");
     let heading = match &props.caption {
         None => html! {
-            <h1 class={classes!("headline", alarm)} tabindex="-1" data-announce="true">{ render(&narration.headline) }</h1>
+            <h1 class={classes!("headline", alarm)} tabindex="-1" data-announce="true">
+                { render(&narration.headline) }
+            </h1>
         },
         Some(Caption { text, is_note, has_headline }) => {
             let size = (text.width() > LARGE_CAPTION_WIDTH_MAX).then_some("long");
             html! {
                 <>
-                    <h1 class={classes!("headline", if *is_note { "caption" } else { "run-names" }, size)} tabindex="-1" data-announce="true">{ text.clone() }</h1>
+                    <h1
+                        class={classes!("headline", if *is_note { "caption" } else { "run-names" }, size)}
+                        tabindex="-1"
+                        data-announce="true"
+                    >
+                        { text.clone() }
+                    </h1>
                     if *has_headline {
-                        <p class={classes!("says", "result", alarm)} data-announce="true">{ render(&narration.headline) }</p>
+                        <p class={classes!("says", "result", alarm)} data-announce="true">
+                            { render(&narration.headline) }
+                        </p>
                     }
                 </>
             }

@@ -19,8 +19,7 @@ const inPanel = (name) => [["More"], [name, inMenu(name)], [`${name}: Close`, (p
 
 /** Each press has a name, and a locator unless that is the button of this name. A name that recurs is measured each time. */
 const PRESSES = sized([
-  ["Step"], ["Back", (page) => page.locator("footer .playback button").first()],
-  ["Force timeout"], ["a node", onNode(1)], ["Deliver all"],
+  ["Force timeout"], ["a node", onNode(1)], ["Step"], ["Deliver all"], ["Step back"], ["Step"],
   ["Write"], ["Drop all"], ["Undo", (page) => page.locator(".undo")], ["Deliver all"],
   ["More"], ["Read", inMenu("Read")], ["Deliver all"],
   ["Why?"], ["Why?: Close", (page) => button(page, "Close")],
@@ -28,7 +27,7 @@ const PRESSES = sized([
   ["Partition"], ["a node", onNode(4)], ["Split"], ["Heal"],
   ["Crash"], ["a node", onNode(5)], ["More"], ["Restart", inMenu("Restart")],
   ["Play"], ["Pause"],
-  ["a node's card", onNode(2)], ["the card's More", (page) => action(page, "More")], ["the card: Close", (page) => page.locator(".inspector .close")],
+  ["a node's card", onNode(2)], ["the card's More", (page) => action(page, "More")], ["the card: Close", (page) => page.locator(".inspector-bar > button").last()],
   ["All steps"], ["All steps: Close", (page) => page.locator(".past-steps > .text-button")],
   ["Share"], ["Share: Close", (page) => page.locator(".drawer .close")],
   ...["Network and clients", "Disks", "Membership", "New cluster"].flatMap(inPanel),

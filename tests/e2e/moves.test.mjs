@@ -44,12 +44,12 @@ test("a recorded wave travels, and watching ends at the shared moment", async (t
   const shared = await position(page);
   await select(button(page, "Watch from the start"));
   await until(page, "the first timeout", async () => await position(page) === 1);
-  await pass(page, 1_100);
-  const length = () => page.locator(".message .trail").first().evaluate((path) => path.getTotalLength());
-  const resting = await length();
-  await pass(page, 600);
-  assert.equal(await position(page), 1);
-  assert.ok(await length() > resting * 1.2);
+  const lengths = [];
+  for (; await position(page) === 1; await pass(page, 150)) {
+    lengths.push(await page.locator(".message .trail").first().evaluate((path) => path.getTotalLength()));
+  }
+  const resting = lengths[lengths.length >> 1];
+  assert.ok(lengths.at(-1) > resting * 1.2, `${lengths}`);
   await until(page, "the shared moment", () => button(page, "Watch from the start").isVisible(), 90);
   assert.equal(await position(page), shared);
 });

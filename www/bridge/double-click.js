@@ -11,7 +11,7 @@ const DOUBLE_TAP_PX = 24;
 
 const CONTROL = "a, button, input, select, textarea, label, summary, [role=button], [role=slider]";
 /** These stay the same control when their text changes. */
-const RELABELLED = ".undo, .stage *, [role=slider]";
+const RELABELLED = ".undo, [role=slider]";
 
 /** @typedef {{ control: Element | null, label: string }} Aim */
 
@@ -25,7 +25,7 @@ function aimOf({ target }, root) {
   const element = target instanceof Element ? target.closest(CONTROL) : null;
   // A click on a label is passed on to its field.
   const control = element instanceof HTMLLabelElement ? element.control : element;
-  const text = control?.matches(RELABELLED) ? "" : control?.textContent;
+  const text = control?.matches(RELABELLED) ? "" : control?.getAttribute("aria-label") ?? control?.textContent;
   return { control, label: `${text} ${describeControls(root)}` };
 }
 

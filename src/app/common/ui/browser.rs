@@ -180,6 +180,12 @@ pub fn rem_px() -> f64 {
     size.map(|size| js_sys::parse_float(&size)).filter(|size| size.is_finite()).unwrap_or(16.0)
 }
 
+/// Whether an element is invisible, as it is behind a panel, although it still has a size.
+pub fn is_hidden(element: &web_sys::Element) -> bool {
+    let style = window().get_computed_style(element).ok().flatten();
+    style.is_some_and(|style| style.get_property_value("visibility").is_ok_and(|value| value == "hidden"))
+}
+
 /// The width of the window, in rem.
 pub fn width_rem() -> f64 {
     window().inner_width().ok().and_then(|width| width.as_f64()).unwrap_or_default() / rem_px()

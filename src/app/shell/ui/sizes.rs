@@ -6,6 +6,8 @@ use crate::app::stage::cluster::view::placement::Point;
 use crate::app::stage::node_table::view::columns::{LogSpace, Tightening};
 use gloo_utils::document;
 
+/// The node table of the current run.
+const TABLE: &str = ".page .node-table:not(.comparison-stage *)";
 /// The least height of a table row in which a log entry has room for two lines.
 const LARGE_ROW_REM: f64 = 2.6;
 /// The same for a compact entry.
@@ -37,11 +39,24 @@ impl Sizes {
             rem: browser::rem_px(),
             screen_size: element_size("#page"),
             timeline_width: element_size(".time").0,
-            table_width: element_size(".page .node-table:not(.comparison-stage *)").0,
+            table_width: element_size(TABLE).0,
             row_height: element_size(".page > .dock tbody th").1,
             diagram_size: element_size(".diagram"),
             is_presentation: browser::has_element("[data-view=projector]"),
         }
+    }
+
+    /// Measures again. What is out of sight keeps its size, because each change costs a second render and layout.
+    pub fn updated(self) -> Self {
+        let mut sizes = Self::measure();
+        if sizes.diagram_size == (0.0, 0.0) {
+            sizes.diagram_size = self.diagram_size;
+        }
+        let table = document().query_selector(TABLE).ok().flatten();
+        if self.table_width > 0.0 && table.is_some_and(|table| browser::is_hidden(&table)) {
+            (sizes.table_width, sizes.row_height) = (self.table_width, self.row_height);
+        }
+        sizes
     }
 
     pub fn screen_rem(self) -> Point {

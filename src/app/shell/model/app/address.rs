@@ -194,7 +194,7 @@ impl App {
             // The URL names a lesson that could not be loaded. It stays, because a reload may succeed.
             None if matches!(route.subject, Subject::Lesson(_)) && lesson_player.latest().is_none() => return None,
             None if let Some(link) = self.watched_link() => {
-                (address.subject, address.fragment) = (Subject::Sandbox, link)
+                (address.subject, address.fragment) = (Subject::Sandbox, link);
             }
             // An untouched link keeps its fragment. Encoding the run again could change its format and its checksums.
             None if is_at_opened_moment(session) && self.shows_received_run() => address.subject = Subject::Sandbox,

@@ -12,7 +12,6 @@ use crate::app::shell::model::slide::Slide;
 use crate::app::shell::model::source::interface::Side;
 use crate::app::shell::ui::message::RootMsg;
 use crate::app::shell::ui::settings;
-use crate::app::shell::ui::sizes::Sizes;
 use crate::app::shell::ui::slide::SlideView;
 use crate::app::stage::callout::view::placement::place_bubble;
 use crate::app::stage::cluster::ui::term_colours::set_visible_terms;
@@ -148,7 +147,8 @@ impl Root {
         if self.is_printing {
             return false;
         }
-        let has_changed = std::mem::replace(&mut self.sizes, Sizes::measure()) != self.sizes;
+        let sizes = self.sizes.updated();
+        let has_changed = std::mem::replace(&mut self.sizes, sizes) != sizes;
         let has_main_resized = self.main_viewport.measure();
         // `beside` is the second run of a comparison.
         let has_compared_resized = self.app.page().beside.is_some() && self.compared_viewport.measure();

@@ -246,6 +246,8 @@ impl Component for Root {
     }
 
     fn rendered(&mut self, ctx: &Context<Self>, _first: bool) {
+        // Moving the focus and measuring each force a layout. If the arrows have been moved first, they share one.
+        self.animate(ctx, browser::now_ms());
         if let Some(selector) = self.pending_focus.take() {
             browser::focus_first(selector);
         }
@@ -256,7 +258,6 @@ impl Component for Root {
         if let Some(overlay) = self.closed_panel.take() {
             Self::focus_opener(overlay);
         }
-        self.animate(ctx, browser::now_ms());
         // Reading sizes now would force a layout. During playback, a later frame reads them.
         if !(self.is_in_frame && self.requested_frame.is_some()) && self.measure() {
             ctx.link().send_message(RootMsg::Resized);

@@ -75,8 +75,8 @@ impl Viewport {
         if let Some(layout) = &self.layout {
             let _ = svg.style().set_property("--r", &format!("{}px", layout.radius));
         }
-        // A hidden view has no size, and keeps its last measurement.
-        let is_visible = area.width > 0.0 && area.height > 0.0;
+        // A hidden view keeps its last measurement, so that it is not drawn again when a panel opens and closes.
+        let is_visible = area.width > 0.0 && area.height > 0.0 && (self.area.is_none() || !browser::is_hidden(&svg));
         let has_changed = self.area != Some(area) && is_visible;
         if has_changed {
             self.area = Some(area);

@@ -52,7 +52,7 @@ view-run-with-actions = { $protocol }, event { $event }, { $count } { $count ->
        *[other] actions
     }
 
-client-idle = Client, no writes yet
+client-idle = Client
 client-last-read = Client, the last request was a read
 client-increment = the increment
 client-write-pending = Client, waiting for a response to { $write }

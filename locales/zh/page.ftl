@@ -40,7 +40,7 @@ view-branch-origin = 在 { $time } 从“{ $parent }”分出。{ $command }此�
 view-run = { $protocol }，事件 { $event }
 view-run-with-actions = { $protocol }，事件 { $event }，{ $count } 次操作
 
-client-idle = 客户端，尚未写入
+client-idle = 客户端
 client-last-read = 客户端，上一个请求是读取
 client-increment = 递增请求
 client-write-pending = 客户端，正在等待 { $write } 的响应

@@ -42,15 +42,20 @@ test("a note stands above the headline, and Watch from the start stays beside an
   }
 });
 
-test("on a phone, each side of a shared comparison shows its whole headline", async (t) => {
+test("on a phone, a shared comparison shows its note, both headlines and the difference, and Why? gets the whole width", async (t) => {
   const { page } = await failover(t);
   await menu(page, "Compare with KRaft");
-  const recipient = await visit(t, await share(page, ""), { ...DEVICES.phone, real: true });
+  const recipient = await visit(t, await share(page, NOTE), { ...DEVICES.phone, real: true });
   const texts = recipient.locator(".side-headline, .difference");
   await texts.nth(2).waitFor();
   assert.match((await texts.allTextContents()).join(" "), /^In KRaft, the voters wait .* Raft: Node 2 is the new leader\. KRaft: Node \d is the new leader\.$/);
   for (const text of await texts.all()) await centreOf(text);
+  const box = (selector) => recipient.locator(selector).boundingBox();
+  const [caption, difference, buttons] = [await box(".sender-note"), await box(".difference"), await box(".narration > .do")];
+  assert.ok(caption.y >= (await box(".narration")).y && difference.y + difference.height <= buttons.y + 1);
   assert.deepEqual(await axeViolations(recipient, WITH_DRAWING), []);
+  await button(recipient, "Why?").click();
+  assert.ok((await box(".causes")).width > 0.8 * DEVICES.phone.viewport.width);
 });
 
 test("a screen reader is not told the folded answer of a question", async (t) => {

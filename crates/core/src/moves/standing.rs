@@ -12,6 +12,8 @@ pub enum Difference {
         node: ReplicaId,
         instead_of: Option<ReplicaId>,
     },
+    /// It leads beside the original's leaders.
+    AlsoLeads(ReplicaId),
     DoesNotLead(ReplicaId),
     /// A write has been committed `count` times, which is more often or less often than in the original.
     Commits {
@@ -93,7 +95,9 @@ impl Standing {
         let first_of = |nodes: ReplicaSet| nodes.iter().next();
         let missing_leader = first_of(original.leaders.without(self.leaders));
         if let Some(node) = first_of(self.leaders.without(original.leaders)) {
-            return Some(Difference::Leads { node, instead_of: missing_leader });
+            let is_additional = missing_leader.is_none() && self.leaders.len() > 1;
+            let replaces = Difference::Leads { node, instead_of: missing_leader };
+            return Some(if is_additional { Difference::AlsoLeads(node) } else { replaces });
         }
         if let Some(difference) = missing_leader.map(Difference::DoesNotLead).or(self.write_difference(original, sim)) {
             return Some(difference);

@@ -65,7 +65,8 @@ impl Page {
             && self.time.rests_at_headlines()
             && self.context().shown_question().is_none()
         {
-            self.time.rest_at_headline(headline(session).text.plain(session.names()));
+            let headlines = self.source().side_headlines().map(|sides| sides.join(" "));
+            self.time.rest_at_headline(headlines.unwrap_or_else(|| headline(session).text.plain(session.names())));
         }
         let redraw_us = self.source().next_change_us();
         self.time.redraw_us = redraw_us;

@@ -67,6 +67,7 @@ pub fn compared_run_view(
                 arrows={viewport.motion.arrows()}
                 scene={Rc::new(compared_run.scene().clone())}
                 badges={viewport.badges.clone()}
+                request_receipt={viewport.request_receipt.clone()}
                 layout={layout.clone()}
                 motion={viewport.motion.clone()}
                 selected={None::<Selected>}

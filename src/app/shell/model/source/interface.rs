@@ -65,6 +65,11 @@ pub trait Source {
         None
     }
 
+    /// The same for the run that is being compared.
+    fn compared_receipt(&self) -> Option<RequestReceipt> {
+        None
+    }
+
     /// The coloured bands that mark groups of nodes, such as two majorities.
     fn bands(&self) -> Vec<Band> {
         Vec::new()

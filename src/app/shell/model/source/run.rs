@@ -94,6 +94,7 @@ impl Source for RunSource<'_> {
             let session = side.session(self.context)?;
             clear_old_crosses(&mut scene, session, /* is_sandbox */ true);
             finish_lost_arrows(&mut scene, session);
+            show_last_request(&mut scene, session);
         }
         Some(scene)
     }
@@ -131,6 +132,14 @@ impl Source for RunSource<'_> {
         // "x = 2 saved" could be the answer to an open question.
         if self.context.is_sandbox() && self.context.shown_question().is_none() {
             shown_receipt(self.context.session?)
+        } else {
+            None
+        }
+    }
+
+    fn compared_receipt(&self) -> Option<RequestReceipt> {
+        if self.context.is_sandbox() && self.context.shown_question().is_none() {
+            shown_receipt(self.context.compared_run?.session())
         } else {
             None
         }

@@ -114,6 +114,7 @@ impl Root {
         self.main_viewport.clients = source.clients().into();
         self.main_viewport.client_count = source.client_count();
         self.main_viewport.request_receipt = source.request_receipt();
+        self.compared_viewport.request_receipt = source.compared_receipt();
         self.main_viewport.lay_out(scene, playhead_us, &delivered_messages);
         let callout = self.app.page().callout.as_ref().zip(self.main_viewport.layout.as_ref());
         self.bubble = callout

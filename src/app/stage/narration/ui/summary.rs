@@ -105,7 +105,7 @@ pub fn NarrationPanel(props: &NarrationPanelProps) -> Html {
             html! {
                 <>
                     <h1
-                        class={classes!("headline", if *is_note { "caption" } else { "run-names" }, size)}
+                        class={classes!("headline", if *is_note { "sender-note" } else { "run-names" }, size)}
                         tabindex="-1"
                         data-announce="true"
                     >

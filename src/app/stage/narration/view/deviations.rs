@@ -20,6 +20,7 @@ fn difference_clause(difference: Difference) -> Sentence {
             tr!("repeat-leads-instead", node = node_name(node), other = node_name(other))
         }
         Difference::Leads { node, instead_of: None } => tr!("repeat-leads", node = node_name(node)),
+        Difference::AlsoLeads(node) => tr!("repeat-also-leads", node = node_name(node)),
         Difference::DoesNotLead(node) => tr!("repeat-does-not-lead", node = node_name(node)),
         Difference::Commits { write, count, is_fewer } => {
             let write = write_text(write).unwrap_or_default();

@@ -129,6 +129,7 @@ fn after_a_plain_failover_kraft_elects_a_leader_and_commits_the_next_write() {
         let failover = (sandbox.session().position(), sandbox.compared().digests());
         sandbox.click("Write, Deliver all");
         assert_eq!(committed_values(sandbox.compared()), [1, 2]);
+        assert_eq!(sandbox.visit.page.source().compared_receipt().unwrap().text(), sandbox.receipt());
         sandbox.go_to(failover.0);
         assert_eq!(sandbox.compared().digests(), failover.1);
         sandbox.go_to(failover.0 - 1);

@@ -40,7 +40,7 @@ async function bidi(browser, options) {
 let launched = 0;
 
 /** What WebKit's driver answers once the process of its page has died. */
-const DEAD_PAGE = /Could not parse script result|session deleted because of page crash|page crash or hang/i;
+const DEAD_PAGE = /Could not parse script result|page crash or hang/i;
 
 class DeadPageError extends Error {}
 
@@ -79,16 +79,21 @@ async function webkit(environment = {}) {
   // Without a GPU, compositing halves the frame rate.
   const graphics = { DISPLAY: display, LIBGL_ALWAYS_SOFTWARE: "1", WEBKIT_DISABLE_COMPOSITING_MODE: "1" };
   const driver = spawn(WEBKIT_DRIVER, [`--port=${port}`], { stdio: "ignore", env: { ...process.env, ...graphics, ...environment, ...(!isSandboxed && { WEBKIT_DISABLE_SANDBOX_THIS_IS_DANGEROUS: "1" }) } });
-  const call = async (method, path, body) => {
+  let session;
+  const request = async (method, path, body) => {
     const answer = await fetch(`http://127.0.0.1:${port}${path}`, { method, body: body && JSON.stringify(body), signal: AbortSignal.timeout(DEADLINE_MS) });
-    const { value } = await answer.json();
-    if (value?.error && DEAD_PAGE.test(value.message)) throw new DeadPageError(value.message);
+    return (await answer.json()).value;
+  };
+  // A command during which the page dies can fail without a message. Only the next one then reveals the cause.
+  const hasDied = async (failure) => DEAD_PAGE.test(failure.message) || Boolean((await request("GET", `/session/${session.sessionId}/url`))?.error);
+  const call = async (method, path, body) => {
+    const value = await request(method, path, body);
+    if (value?.error && session && await hasDied(value)) throw new DeadPageError(`${path}: ${value.error} ${value.message}`);
     assert.ok(!value?.error, `${path}: ${value?.message}`);
     return value;
   };
   // By default the driver starts the browser that was installed with it.
   const options = MINI_BROWSER ? { "webkitgtk:browserOptions": { binary: MINI_BROWSER, args: ["--automation"] } } : {};
-  let session;
   for (let tries = 0; !session; tries += 1) {
     try { session = await call("POST", "/session", { capabilities: { alwaysMatch: options } }); }
     catch (error) { if (tries === 20) { driver.kill(); screen.kill(); throw error; } await sleep(250); }

@@ -5,12 +5,14 @@
 //! without a leader.
 
 use super::calls::{CallStage, Calls, stage_and_message};
-use super::elections::TIMEOUT_MAX_US;
 use super::import::{Format, Trace};
 use super::line::{Event, EventKind, Kind, Message, Note, ReportedState};
 use crate::raft::{ReplicaId, ReplicaSet, RoleKind};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
+
+/// A running voter without a leader times out within this time. etcd accepts timeouts of up to 100 s.
+pub(super) const TIMEOUT_MAX_US: u64 = 120_000_000;
 
 /// An event that shows a node with a leader, which may be the node itself.
 #[derive(Clone, Copy, Debug, Serialize, Deserialize)]

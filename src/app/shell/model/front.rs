@@ -5,7 +5,7 @@
 
 use super::page::Page;
 use crate::app::common::model::environment::PageEnvironment;
-use crate::app::common::model::route::{BEAT, NODE, Parameters, Route, Subject, TASKS, UNTIL, WHY};
+use crate::app::common::model::route::{BEAT, COMPARE, NODE, PANEL, Parameters, Route, Subject, TASKS, UNTIL, WHY};
 use crate::app::panels::protocol_view::model::url::{restore_view, selection_parameter, view_parameters};
 use crate::app::panels::share::model::targets::{Shareable, Sharing};
 use crate::lesson::walkthrough::Walkthrough;
@@ -60,7 +60,7 @@ impl Page {
         view.set(WHY, self.why_parameter());
         view.set(NODE, self.context().viewer());
         view.set(TASKS, self.context().task_node_parameter());
-        self.add_panel_parameters(&mut view);
+        self.context().add_panel_parameters(&mut view);
         view
     }
 
@@ -102,7 +102,7 @@ impl Page {
     pub fn restore_view(&mut self, is_shared_run: bool, get_parameter: impl Fn(&str) -> Option<String>) {
         restore_view(&mut self.look, &mut self.protocol_view, is_shared_run, &get_parameter);
         self.panels.why.requested_question = get_parameter(WHY);
-        self.panels.linked.request(&get_parameter);
+        (self.look.requested_panel, self.look.requested_comparison) = (get_parameter(PANEL), get_parameter(COMPARE));
         self.control().go_to_walkthrough_step(get_parameter("step").and_then(|step| step.parse().ok()).unwrap_or(1));
         self.look.requested_viewer = get_parameter(NODE);
         // The sentence of a lesson to show, and where playback stops to answer a shared question.

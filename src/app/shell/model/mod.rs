@@ -9,7 +9,6 @@ mod election;
 pub mod embed;
 pub mod front;
 pub mod lessons;
-mod linked_panels;
 pub mod message;
 pub mod narrated;
 pub mod navigation;

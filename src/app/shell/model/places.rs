@@ -1,7 +1,6 @@
 //! The page's main sections, and the state that each keeps while another is shown. [`navigation`](super::navigation)
 //! moves between them.
 
-use super::linked_panels::LinkedPanels;
 use crate::app::common::model::fields::Fields;
 use crate::app::common::model::route::Screen;
 use crate::app::panels::new_cluster::model::form::NewCluster;
@@ -34,7 +33,6 @@ pub enum NavigationMsg {
 /// The state of the open panel.
 #[derive(Clone, Debug, Default)]
 pub struct PanelState {
-    pub linked: LinkedPanels,
     /// The panel to which the fields belong.
     pub overlay: Overlay,
     pub fields: Fields,

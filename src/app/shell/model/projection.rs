@@ -92,7 +92,7 @@ impl Page {
         self.control().notice_end_of_watching();
         self.control().update_question_ending();
         self.control().notice_leaving_question();
-        self.sync_linked_panels();
+        self.control().sync_linked_panels();
         // A walkthrough that is waiting for its lessons to download does not show the requested run yet.
         let Some(session) = self.runs.session_mut().filter(|_| self.school.awaited_step().is_none()) else { return };
         if self.panels.why.open_requested(session) {

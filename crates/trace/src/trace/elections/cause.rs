@@ -7,9 +7,10 @@
 
 use super::election::Cause;
 use super::evidence::{ElectionEvidence, FollowerEvidence};
-use super::trace_index::{INCIDENT_GAP_US, TIMEOUT_MAX_US, TraceIndex};
+use super::trace_index::{INCIDENT_GAP_US, TraceIndex};
 use super::victories::Victory;
 use crate::raft::{ReplicaId, ReplicaSet};
+use crate::trace::activity::TIMEOUT_MAX_US;
 use crate::trace::import::Format;
 use crate::trace::line::{EventKind, Note};
 use std::collections::BTreeSet;

@@ -8,9 +8,10 @@
 //! no row, and is called *unlisted*.
 
 use super::election::Cause;
-use super::trace_index::{Electorate, TIMEOUT_MAX_US, TraceIndex, blocking_size, is_start};
+use super::trace_index::{Electorate, TraceIndex, blocking_size, is_start};
 use super::victories::Victory;
 use crate::raft::{ReplicaId, ReplicaSet, RoleKind};
+use crate::trace::activity::TIMEOUT_MAX_US;
 use crate::trace::import::Format;
 use crate::trace::line::{Event, EventKind, Note};
 

@@ -35,7 +35,6 @@ use cause::Explanation;
 pub use election::{Cause, Election, Interval};
 use evidence::{ElectionEvidence, EvidenceCollector};
 use outage::Outage;
-pub(super) use trace_index::TIMEOUT_MAX_US;
 use trace_index::TraceIndex;
 use victories::{Victory, victories};
 

@@ -16,9 +16,10 @@
 use super::cause::Explanation;
 use super::election::{Cause, Interval};
 use super::evidence::{ElectionEvidence, step_down_cause};
-use super::trace_index::{TIMEOUT_MAX_US, TraceIndex, is_start};
+use super::trace_index::{TraceIndex, is_start};
 use super::victories::Victory;
 use crate::raft::{ReplicaId, ReplicaSet, RoleKind};
+use crate::trace::activity::TIMEOUT_MAX_US;
 use crate::trace::import::Format;
 use crate::trace::line::{Event, EventKind, Note};
 

@@ -7,8 +7,6 @@ use crate::trace::line::{Event, EventKind, Note};
 
 /// Events that are further apart than this belong to different incidents.
 pub(super) const INCIDENT_GAP_US: u64 = 10_000_000;
-/// A running voter without a leader times out within this time. etcd accepts timeouts of up to 100 s.
-pub(in crate::trace) const TIMEOUT_MAX_US: u64 = 120_000_000;
 /// How many of a node's next events are searched for its start. A starting process may log other things first.
 const START_LOOKAHEAD_EVENTS: usize = 6;
 

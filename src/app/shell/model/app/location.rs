@@ -81,7 +81,7 @@ impl App {
         // The URL names the node whose view is shown, unless the chapter selects that node anyway.
         let chapter_viewpoint = || page.context().references().and_then(|references| references.viewer);
         parameters.set(NODE, page.context().viewer().filter(|&node| chapter_viewpoint() != Some(node)));
-        page.add_panel_parameters(&mut parameters);
+        page.context().add_panel_parameters(&mut parameters);
         parameters
     }
 

@@ -103,7 +103,7 @@ fn the_note_on_an_option_covers_the_whole_run_and_follows_the_language() {
     switch_language("zh");
     let chinese = sandbox.differences();
     switch_language("en");
-    assert!(chinese.starts_with("启用 PreVote 后"), "{chinese}");
+    assert!(chinese.starts_with("启用 PreVote 时"), "{chinese}");
 }
 
 #[test]

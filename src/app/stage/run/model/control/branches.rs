@@ -3,13 +3,11 @@
 
 use super::RunControl;
 use crate::app::common::model::environment::PageEnvironment;
-use crate::app::common::model::route::{COMPARE, COMPARED_PROTOCOL};
 use crate::app::stage::playback::model::player::TimeMsg;
 use crate::app::stage::run::model::branch_message::BranchMsg;
-use crate::app::stage::run::model::compared_link::open_branch;
-use crate::app::stage::run::model::comparison::{ComparedRun, ComparisonTarget};
+use crate::app::stage::run::model::comparison::ComparedRun;
 use crate::session::Session;
-use crate::text::{Failure, Notice};
+use crate::text::Notice;
 
 impl RunControl<'_> {
     pub(crate) fn update_branches(&mut self, msg: BranchMsg, environment: &mut dyn PageEnvironment) {
@@ -58,19 +56,6 @@ impl RunControl<'_> {
         // Pause briefly, so that the user sees the result before playback continues.
         self.playback.look_first();
         self.save_run(environment);
-    }
-
-    /// Opens the comparison that a value of the URL parameter `compare` names.
-    pub(crate) fn open_linked_comparison(&mut self, value: &str) {
-        let Some(session) = self.runs.session_mut() else { return };
-        let target = match value {
-            COMPARED_PROTOCOL => Some(ComparisonTarget::Protocol),
-            _ => open_branch(session, value).map(ComparisonTarget::Future),
-        };
-        *self.compared_run = target.and_then(|target| ComparedRun::new(session, target));
-        if self.compared_run.is_none() {
-            self.notice.get_or_insert(Notice::Failed(Failure::IgnoredParameters(COMPARE.to_owned())));
-        }
     }
 
     /// Adds `continuation` as a new branch, and plays to its end. It is a copy of this run that has been simulated

@@ -8,6 +8,7 @@ mod beats;
 mod branches;
 mod challenge;
 mod chapters;
+mod linked_panels;
 mod playback;
 mod question;
 mod round;

@@ -1,0 +1,70 @@
+//! Writes and applies the URL parameters `panel` and `compare`, so that a link or a reload opens what stood beside the
+//! run. A lesson arranges its own screen, and has neither.
+
+use super::RunControl;
+use crate::app::common::model::route::{COMPARE, COMPARED_PROTOCOL, PANEL, PANEL_NAMES, Parameters};
+use crate::app::stage::run::model::compared_link::open_branch;
+use crate::app::stage::run::model::comparison::{ComparedRun, ComparisonTarget};
+use crate::app::stage::run::model::context::RunContext;
+use crate::app::stage::run::model::view_state::Overlay;
+use crate::text::{Failure, Notice};
+
+/// In the order of [`PANEL_NAMES`]. The other panels hold drafts, or have parameters of their own.
+const LINKED_OVERLAYS: [Overlay; 4] = [Overlay::Network, Overlay::Disks, Overlay::Membership, Overlay::Branches];
+
+impl RunContext<'_> {
+    fn panel_parameter(&self) -> Option<String> {
+        let index = LINKED_OVERLAYS.iter().position(|&overlay| overlay == self.view_state.linked_overlay)?;
+        Some(match (LINKED_OVERLAYS[index], self.view_state.disk_node) {
+            (Overlay::Disks, Some(node)) => format!("{}-{node}", PANEL_NAMES[index]),
+            _ => PANEL_NAMES[index].to_owned(),
+        })
+    }
+
+    pub(crate) fn add_panel_parameters(&self, parameters: &mut Parameters) {
+        if self.lesson_player.course().is_none() {
+            parameters.set(PANEL, self.panel_parameter());
+            parameters.set(COMPARE, self.compared_run.and_then(ComparedRun::url_parameter));
+        }
+    }
+}
+
+impl RunControl<'_> {
+    fn open_linked_panel(&mut self, value: &str) {
+        let (name, node_number) = value.split_once('-').unwrap_or((value, ""));
+        let Some(index) = PANEL_NAMES.iter().position(|&known_name| known_name == name) else { return };
+        let node = self.runs.session().and_then(|session| session.sim().ids().find(|id| id.to_string() == node_number));
+        self.view_state.show(LINKED_OVERLAYS[index]);
+        self.view_state.disk_node = node;
+    }
+
+    /// Opens the comparison that a value of the URL parameter `compare` names.
+    fn open_linked_comparison(&mut self, value: &str) {
+        let Some(session) = self.runs.session_mut() else { return };
+        let target = match value {
+            COMPARED_PROTOCOL => Some(ComparisonTarget::Protocol),
+            _ => open_branch(session, value).map(ComparisonTarget::Future),
+        };
+        *self.compared_run = target.and_then(|target| ComparedRun::new(session, target));
+        if self.compared_run.is_none() {
+            self.notice.get_or_insert(Notice::Failed(Failure::IgnoredParameters(COMPARE.to_owned())));
+        }
+    }
+
+    /// Opens what a URL has requested once its run is there, and keeps track of the open panel.
+    pub(crate) fn sync_linked_panels(&mut self) {
+        if self.runs.is_replaying() || self.runs.progress().is_some() {
+            return;
+        }
+        let is_sandbox = self.lesson_player.course().is_none();
+        if let Some(value) = self.view_state.requested_comparison.take().filter(|_| is_sandbox) {
+            self.open_linked_comparison(&value);
+        }
+        if let Some(value) = self.view_state.requested_panel.take().filter(|_| is_sandbox) {
+            self.open_linked_panel(&value);
+        }
+        if self.view_state.run_panel() != Overlay::Share {
+            self.view_state.linked_overlay = self.view_state.run_panel();
+        }
+    }
+}

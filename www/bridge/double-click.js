@@ -31,8 +31,13 @@ function aimOf({ target }, root) {
 
 /** @param {Element} root The element that Yew renders into. */
 export function guardDoubleClicks(root) {
-  /** @type {Aim & { atMs: number, x: number, y: number } | undefined} The last click that was let through. */
+  /** @type {Aim & { atMs: number, x: number, y: number, isTap: boolean } | undefined} The last click that was let through. */
   let previous;
+  // Safari reports every click as a mouse's, so the kind of pointer is read when it goes down.
+  let isTap = false;
+  addEventListener("pointerdown", ({ pointerType }) => {
+    isTap = pointerType === "touch";
+  }, true);
 
   /** @param {MouseEvent} event */
   const hitsNewControl = (event) => {
@@ -40,7 +45,7 @@ export function guardDoubleClicks(root) {
     if (!previous || event.detail === 0) return false;
     const elapsedMs = performance.now() - previous.atMs;
     const isSameSpot = Math.hypot(event.x - previous.x, event.y - previous.y) < DOUBLE_TAP_PX;
-    const isDoubleTap = matchMedia("(pointer: coarse)").matches && isSameSpot && elapsedMs < DOUBLE_TAP_MS;
+    const isDoubleTap = isTap && previous.isTap && isSameSpot && elapsedMs < DOUBLE_TAP_MS;
     if (!isDoubleTap && !(event.detail > 1 && elapsedMs < DOUBLE_CLICK_MS)) return false;
     const { control, label } = aimOf(event, root);
     return control !== previous.control || label !== previous.label;
@@ -52,7 +57,7 @@ export function guardDoubleClicks(root) {
       event.preventDefault();
       event.stopImmediatePropagation();
     } else if (event.type === "click" && event.detail > 0) {
-      previous = { ...aimOf(event, root), atMs: performance.now(), x: event.x, y: event.y };
+      previous = { ...aimOf(event, root), atMs: performance.now(), x: event.x, y: event.y, isTap };
     }
   };
   // A list of options opens, and a field takes the focus, as soon as the button goes down.

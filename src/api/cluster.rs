@@ -259,7 +259,7 @@ impl Simulation {
     /// Delivers the messages that are now in flight, without advancing time. Give `from` or `to` to deliver only those
     /// of one sender or receiver. Returns the number delivered.
     ///
-    /// Throws a `RaftwerkError` if `ends` is invalid, or if the run has no room for more actions.
+    /// Throws a `RaftwerkError` if `ends` is invalid, or if the run would exceed its maximum number of actions.
     #[wasm_bindgen(js_name = deliverAll)]
     pub fn deliver_all(&mut self, ends: Option<EndsValue>) -> Result<u32, JsValue> {
         let ends: Ends = ends.map_or_else(|| Ok(Ends::default()), |ends| from_js("ends", &ends))?;

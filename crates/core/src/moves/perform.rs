@@ -75,7 +75,7 @@ pub(super) fn perform(session: &mut Session, action: impl Into<Action>) -> Resul
     }
 }
 
-/// The actions of a move that are repeated one by one. Its side effects are found anew.
+/// The actions of a move that the user chose. Only these are repeated, because the others depend on the run.
 pub(super) fn chosen_actions(original: &Move) -> &[Placed<Action>] {
     match original.kind {
         MoveKind::Round | MoveKind::Waves(_) | MoveKind::DropAll => &original.actions[..1],

@@ -41,6 +41,17 @@ test("the second half of a double click hits nothing that has appeared beneath i
   assert.match(await headline(page), /x = 3/);
 });
 
+test("a quick press on another spot counts, even if the system reports a double click", async (t) => {
+  const page = await visit(t, "", DEVICES.laptop);
+  for (const [clickCount, target] of [[1, button(page, "Force timeout")], [2, node(page, 1)]]) {
+    await page.mouse.move(...await centreOf(target));
+    await page.mouse.down({ clickCount });
+    await page.mouse.up({ clickCount });
+    await pass(page, 120);
+  }
+  assert.match(await headline(page), /^Node\s1 /);
+});
+
 for (const viewport of [{ width: 1366, height: 650 }, { width: 390, height: 664 }]) {
   test(`neither late clicks on Continue nor a held key answer a question: ${viewport.width}`, async (t) => {
     for (const chapter of ["invent-raft&chapter=8", "log-repair&chapter=2"]) {

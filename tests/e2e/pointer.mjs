@@ -15,7 +15,7 @@ export const DEVICES = {
 };
 
 /** The page ignores a press that follows another so closely that it could be half of a double click. */
-const BETWEEN_PRESSES_MS = 550;
+export const BETWEEN_PRESSES_MS = 550;
 /** A finger that lifts while it moves starts a fling, and the browser spends the next tap on stopping that. */
 const REST_MS = 120;
 const MOVES_PER_LINE = 4;

@@ -3,9 +3,11 @@
 import { test } from "node:test";
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
+import { setTimeout as delay } from "node:timers/promises";
 import { submit, wrong } from "./answer.mjs";
 import { WITH_DRAWING, axeViolations } from "./axe.mjs";
 import { button, go, open, setting, until } from "./browser.mjs";
+import { BETWEEN_PRESSES_MS } from "./pointer.mjs";
 import { startSite } from "./setup.mjs";
 
 const { server, browser } = await startSite();
@@ -148,8 +150,10 @@ async function byKeyboard(control) {
   }
 }
 
-/** Two quick taps on successive primary buttons would count as a double click, which the page ignores. */
-const byTouch = async (control) => await control.evaluate((it) => it.matches(".primary")) ? control.click() : control.tap();
+async function byTouch(control) {
+  await control.tap();
+  await delay(BETWEEN_PRESSES_MS);
+}
 
 for (const [seed, how, lang, options, select] of [[1, "by keyboard", "en", {}, byKeyboard], [2, "on a phone", "zh", PHONE, byTouch]]) {
   test(`a node is played to the end of its run across a reload, in ${lang}, ${how}`, async () => {

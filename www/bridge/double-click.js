@@ -5,9 +5,10 @@ import { describeControls } from "./lesson-input.js";
 
 /** The usual limit of operating systems for a double click. */
 const DOUBLE_CLICK_MS = 500;
-/** Not every touch browser counts taps, so two taps this close in time and space count as a double tap. */
+/** Not every touch browser counts taps, so two taps this close in time count as a double tap. */
 const DOUBLE_TAP_MS = 300;
-const DOUBLE_TAP_PX = 24;
+/** The two halves of a double click or tap are closer than this. */
+const SAME_SPOT_PX = 24;
 
 const CONTROL = "a, button, input, select, textarea, label, summary, [role=button], [role=slider]";
 /** These stay the same control when their text changes. */
@@ -43,9 +44,10 @@ export function guardDoubleClicks(root) {
   const hitsNewControl = (event) => {
     // Keyboards and assistive technology click with a count of 0.
     if (!previous || event.detail === 0) return false;
+    // Android also counts two taps on neighbouring controls as a double tap.
+    if (Math.hypot(event.x - previous.x, event.y - previous.y) >= SAME_SPOT_PX) return false;
     const elapsedMs = performance.now() - previous.atMs;
-    const isSameSpot = Math.hypot(event.x - previous.x, event.y - previous.y) < DOUBLE_TAP_PX;
-    const isDoubleTap = isTap && previous.isTap && isSameSpot && elapsedMs < DOUBLE_TAP_MS;
+    const isDoubleTap = isTap && previous.isTap && elapsedMs < DOUBLE_TAP_MS;
     if (!isDoubleTap && !(event.detail > 1 && elapsedMs < DOUBLE_CLICK_MS)) return false;
     const { control, label } = aimOf(event, root);
     return control !== previous.control || label !== previous.label;

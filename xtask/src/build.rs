@@ -64,12 +64,15 @@ fn minify(site: &mut Site) -> Result<()> {
     // The browser finds separate modules one level of imports at a time. On a fast network, those round trips take
     // longer than the download of the wasm.
     run(esbuild()?.args(BRIDGE_ENTRY_POINTS).args(["--bundle", "--format=esm"]))?;
+    // Over HTTP/1.1, a browser requests six files at once. A seventh would delay the first picture.
+    let separate_modules = ["--external:./opening.js", "--external:./bridge/*"];
+    run(esbuild()?.args(["boot.js", "--bundle", "--format=esm"]).args(separate_modules))?;
     let is_in_bridge = |name: &str| name.starts_with("bridge/");
     let scripts_and_styles = site.files.keys().filter(|name| name.ends_with(".js") || name.ends_with(".css"));
     run(esbuild()?.args(scripts_and_styles.filter(|name| !is_in_bridge(name))))?;
     *site = Site::read(&directory)?;
     site.files.retain(|name, _| !is_in_bridge(name) || BRIDGE_ENTRY_POINTS.contains(&name.as_str()));
-    Ok(())
+    site.replace("index.html", r#"<link rel="modulepreload" href="fetch-wasm.js">"#, "")
 }
 
 /// Builds the page with `trunk build`, for the test that this still works, and returns its directory.

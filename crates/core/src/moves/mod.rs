@@ -7,6 +7,7 @@
 //! | `series` | Groups the actions again, without replaying the run |
 //! | `derive` | Looks at the cluster before each series, to tell what the user meant |
 //! | `perform` | Makes one move in a run that has gone differently |
+//! | `pause` | Runs the events between two such moves |
 //! | `repeat` | Repeats the moves literally, for *Why?* |
 //! | `turns`, `rerun` | Repeat what the user meant, under other rules |
 //! | `standing`, `deviation` | Say where such a rerun differs from the original |
@@ -16,6 +17,7 @@
 
 mod derive;
 mod deviation;
+mod pause;
 mod perform;
 mod repeat;
 mod rerun;

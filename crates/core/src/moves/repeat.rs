@@ -2,6 +2,7 @@
 //! nothing else. Under other rules, a [`Rerun`](super::Rerun) follows what the user meant instead.
 
 use super::derive::Move;
+use super::pause::{Pause, Place};
 use super::perform::{Hindrance, adapt, chosen_actions, drop_crossing_messages, perform};
 use crate::session::Session;
 use crate::sim::{Action, Placed};
@@ -23,14 +24,13 @@ pub struct Repetition {
     moves: Arc<[Move]>,
     made_count: usize,
     failures: Vec<FailedMove>,
-    /// How many events have run at the instant of the next move, since the previous one.
-    preceding_event_count: u32,
+    pause: Pause,
 }
 
 impl Repetition {
     /// Repeats some moves of a run in a copy that ends before them.
     pub const fn new(moves: Arc<[Move]>) -> Self {
-        Self { moves, made_count: 0, failures: Vec::new(), preceding_event_count: 0 }
+        Self { moves, made_count: 0, failures: Vec::new(), pause: Pause::START }
     }
 
     pub fn next_move(&self) -> Option<&Move> {
@@ -44,22 +44,8 @@ impl Repetition {
     /// Runs the events up to and including `end_us`, but none that comes after the next move. `None` if the budget ends
     /// first; another call then continues.
     pub fn wait_until(&mut self, session: &mut Session, end_us: u64, event_budget: &mut u64) -> Option<()> {
-        let (move_us, event_count) =
-            self.next_move().map_or((u64::MAX, 0), |next| (next.at_us(), next.preceding_event_count));
-        let end_us = end_us.min(move_us);
-        loop {
-            let due_us = session.next_due_us();
-            if due_us > end_us || due_us == move_us && self.preceding_event_count >= event_count {
-                break;
-            }
-            *event_budget = event_budget.checked_sub(1)?;
-            if !session.step_unseen() {
-                break;
-            }
-            self.preceding_event_count += u32::from(due_us == move_us);
-        }
-        session.set_playhead(end_us);
-        Some(())
+        let next_move = Place::of(self.next_move(), /* delay_us */ 0);
+        self.pause.run_until(session, end_us, next_move, event_budget, Session::step_unseen)
     }
 
     /// Makes the next move at the playhead.
@@ -77,6 +63,6 @@ impl Repetition {
             }
         }
         self.made_count += 1;
-        self.preceding_event_count = 0;
+        self.pause = Pause::START;
     }
 }

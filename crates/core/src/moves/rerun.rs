@@ -9,6 +9,7 @@
 
 use super::derive::{MoveKind, is_leader};
 use super::deviation::{Deviation, DeviationKind, Failure, is_refusal_for_leader};
+use super::pause::{Pause, Place};
 use super::perform::{Hindrance, adapt, chosen_actions, drop_crossing_messages, perform};
 use super::round::{WAVES_MAX, deliveries};
 use super::series::{is_forced_timeout, starts_something};
@@ -43,8 +44,7 @@ pub struct Rerun {
     turns: Rc<[Turn]>,
     taken_turns: Vec<TakenTurn>,
     delay_us: u64,
-    /// How many events have run at the instant of the next move, since the previous one.
-    preceding_event_count: u32,
+    pause: Pause,
     /// The rerun's standing before its latest move. It is kept until the first deviation.
     standing: Standing,
     deviations: Vec<Deviation>,
@@ -87,7 +87,7 @@ impl Rerun {
             turns: turns_of(original).into(),
             taken_turns: Vec::new(),
             delay_us: 0,
-            preceding_event_count: 0,
+            pause: Pause::START,
             standing: Standing::default(),
             deviations: Vec::new(),
             awaits_timers: false,
@@ -212,23 +212,18 @@ impl Rerun {
     /// Runs the events up to and including the original's time `end_us`, but none that comes after the next move.
     fn wait_until(&mut self, session: &mut Session, end_us: u64, event_budget: &mut u64) -> Option<()> {
         let next_move = self.turns[self.taken_turns.len()..].iter().find_map(Turn::as_move);
-        let (move_us, event_count) = next_move
-            .map_or((u64::MAX, 0), |next| (next.at_us().saturating_add(self.delay_us), next.preceding_event_count));
-        let end_us = end_us.saturating_add(self.delay_us).min(move_us);
-        loop {
-            let due_us = session.next_due_us();
-            if due_us > end_us || due_us == move_us && self.preceding_event_count >= event_count {
-                break;
-            }
-            *event_budget = event_budget.checked_sub(1)?;
-            if !session.step() {
-                break;
-            }
-            self.examine_last_step(session, None);
-            self.preceding_event_count += u32::from(due_us == move_us);
-        }
-        session.set_playhead(end_us);
-        Some(())
+        let next_move = Place::of(next_move, self.delay_us);
+        let mut pause = self.pause;
+        let result =
+            pause.run_until(session, end_us.saturating_add(self.delay_us), next_move, event_budget, |session| {
+                let has_stepped = session.step();
+                if has_stepped {
+                    self.examine_last_step(session, None);
+                }
+                has_stepped
+            });
+        self.pause = pause;
+        result
     }
 
     /// Whether a node has refused a request in the original too.
@@ -352,7 +347,7 @@ impl Rerun {
                 self.record(session, Some(action), action.step + 1, DeviationKind::Failed(failure));
             }
         }
-        self.preceding_event_count = 0;
+        self.pause = Pause::START;
     }
 
     /// The leader for a request that the original's leader has received.

@@ -106,7 +106,8 @@ impl Watching {
     /// Takes note of the steps that have been played since `start`.
     pub fn notice_steps(&mut self, session: &Session, start: u64) {
         if self.is_hurrying {
-            return self.is_hurrying = session.position() < self.slow_position;
+            self.is_hurrying = session.position() < self.slow_position;
+            return;
         }
         if session.past_actions().last().is_some_and(|action| action.step >= start) {
             (self.quiet_ms, self.seen_kinds) = (0.0, Vec::new());

@@ -2,10 +2,10 @@
 // The Git installs use the current commit; the others use release/.
 
 import assert from "node:assert/strict";
-import { spawn } from "node:child_process";
+import { spawn, spawnSync } from "node:child_process";
 import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { homedir, tmpdir } from "node:os";
-import { basename, join } from "node:path";
+import { basename, delimiter, join } from "node:path";
 import { createInterface } from "node:readline";
 import { after, test } from "node:test";
 import { fileURLToPath, pathToFileURL } from "node:url";
@@ -115,14 +115,26 @@ async function assertCommandWorks(binary) {
   await assertPageWorks(pathToFileURL(file).href);
 }
 
-/** The major versions of npm that the package is installed with. npm 12 needs a newer Node.js than the tests do. */
-const NPM_VERSIONS = { 11: ["npm@11"], 12: ["node@24", "npm@12"] };
+/** The major versions of npm that the package is installed with, each with the major version of Node.js that it needs. */
+const NODE_FOR_NPM = { 11: 20, 12: 24 };
+
+/** A value for PATH that finds at least this version of Node.js. If ours is older, conda-forge's build is installed. */
+function pathWithNode(major) {
+  if (Number.parseInt(process.versions.node, 10) >= major) return process.env.PATH;
+  const prefix = join(scratch, `node-${major}`);
+  if (!existsSync(prefix)) {
+    const hasMicromamba = !spawnSync("micromamba", ["--version"]).error;
+    assert.ok(hasMicromamba, `This test needs Node.js ${major}, or micromamba to install it.`);
+    execute("micromamba", ["create", "--yes", "--prefix", prefix, "--channel", "conda-forge", `nodejs=${major}`]);
+  }
+  return [join(prefix, "bin"), process.env.PATH].join(delimiter);
+}
 
 function npmInstall(npmVersion, ...args) {
   const cwd = newDirectory();
   writeFileSync(join(cwd, "package.json"), '{ "private": true }');
-  const tools = NPM_VERSIONS[npmVersion].flatMap((tool) => ["--package", tool]);
-  execute("npx", ["--yes", ...tools, "--", "npm", "install", "--no-audit", "--no-fund", ...args], { cwd, env: { ...process.env, CARGO_TARGET_DIR: wasmTargetDir } });
+  const env = { ...process.env, PATH: pathWithNode(NODE_FOR_NPM[npmVersion]), CARGO_TARGET_DIR: wasmTargetDir };
+  execute("npx", ["--yes", "--package", `npm@${npmVersion}`, "--", "npm", "install", "--no-audit", "--no-fund", ...args], { cwd, env });
   return cwd;
 }
 
@@ -201,7 +213,7 @@ test("cargo install from Git, which names a missing wasm target", () => assertCo
   return cargoInstall(args, { RAFTWERK_WASM_TARGET_DIR: wasmTargetDir });
 })));
 
-for (const npmVersion of Object.keys(NPM_VERSIONS)) {
+for (const npmVersion of Object.keys(NODE_FOR_NPM)) {
   test(`npm ${npmVersion} installs the package from the tarball`, () => assertPackageWorks(npmInstall(npmVersion, released(`raftwerk-${version}.tgz`))));
   test(`npm ${npmVersion} installs the package from Git`, () => assertPackageWorks(withClone((url) => npmInstall(npmVersion, "--allow-git=root", `git+${url}`))));
 }

@@ -1,5 +1,5 @@
 // Records what a released page stores and shares during the story, a lesson's answer, an election by hand, Play a node,
-// two questions, assignments and a lecture, and the markup that holds the link in its saved HTML files.
+// two questions, a comparison with a note, assignments and a lecture, and the markup that holds the link in its saved HTML files.
 // See "Recorded results" in docs/reference/promises.md.
 
 import { readFileSync } from "node:fs";
@@ -191,11 +191,11 @@ async function makeMoves(page, targets) {
 
 /**
  * @param {Page} page
- * @param {string} question
+ * @param {string} text A note or a question.
  */
-async function shareQuestion(page, question) {
+async function shareWithText(page, text) {
   await button(page, "Share").click();
-  await page.locator("#question").fill(question);
+  await page.locator("#question").fill(text);
   return { link: await page.locator("#link").inputValue(), moment: await moment(page) };
 }
 
@@ -206,7 +206,7 @@ async function shareQuestion(page, question) {
 async function askAboutLostWrite(page) {
   await makeMoves(page, ["Force timeout", 1, "Deliver all", "Partition", 1, 2, "Split", "Write", "Deliver all"]);
   await makeMoves(page, ["Force timeout", 4, "Deliver all", "Write", 4, "Deliver all", "Heal"]);
-  return shareQuestion(page, "Which write survives?");
+  return shareWithText(page, "Which write survives?");
 }
 
 /**
@@ -218,7 +218,18 @@ async function askAboutRepeatedRead(page) {
   await makeMoves(page, ["Force timeout", 3, "Deliver all", "Read", 3, "Set up"]);
   await page.getByRole("menuitemcheckbox", { name: "no-op" }).click();
   await button(page, "Back to the original run").waitFor();
-  return shareQuestion(page, "Which value does the read return?");
+  return shareWithText(page, "Which value does the read return?");
+}
+
+/**
+ * Replaces a leader that has crashed, compares that with KRaft, and adds a note.
+ * @param {Page} page
+ */
+async function compareFailover(page) {
+  await makeMoves(page, ["Force timeout", 1, "Deliver all", "Write", "Deliver all", "Crash", 1, "Force timeout", 2, "Deliver all"]);
+  await menu(page, "Compare with KRaft");
+  await page.locator(".difference").waitFor();
+  return shareWithText(page, "KRaft waits for a timer.");
 }
 
 try {
@@ -233,6 +244,7 @@ try {
     answer: await visit("?lesson=joint-consensus&chapter=4", beginAnswer),
     question: await visit("?view=simple", askAboutLostWrite),
     read: await visit("?view=simple", askAboutRepeatedRead),
+    comparison: await visit("?view=simple", compareFailover),
     files,
   };
   record(`visits-${version}`, JSON.parse(JSON.stringify(visits).replaceAll(server.address, SITE)));

@@ -19,7 +19,7 @@ use raftwerk_course::files;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 
-const VERSIONS: [&str; 8] = ["1.2", "1.3", "1.4", "1.5", "1.6", "1.7", "1.8", "1.9"];
+const VERSIONS: [&str; 9] = ["1.2", "1.3", "1.4", "1.5", "1.6", "1.7", "1.8", "1.9", "1.10"];
 const NOTES: [&str; 2] = ["Five \"followers\" 选举", "Who wins?"];
 
 fn area(version: &str, name: &str) -> BTreeMap<String, String> {
@@ -81,9 +81,17 @@ fn assert_walkthrough_is_whole(tab: &Tab) {
 #[test]
 fn the_tabs_run_opens_with_both_branches() {
     // The recording takes a step for its walkthrough. The stored run has it if the page saved it before the reload.
-    for (version, position) in
-        [("1.2", 26), ("1.3", 27), ("1.4", 27), ("1.5", 27), ("1.6", 26), ("1.7", 27), ("1.8", 27), ("1.9", 27)]
-    {
+    for (version, position) in [
+        ("1.2", 26),
+        ("1.3", 27),
+        ("1.4", 27),
+        ("1.5", 27),
+        ("1.6", 26),
+        ("1.7", 27),
+        ("1.8", 27),
+        ("1.9", 27),
+        ("1.10", 27),
+    ] {
         let mut shared = Tab::at(&Origin::default(), &fragment(version, "run"));
         shared.settle();
         assert_eq!(shared.session().run().to_link(), fragment(version, "run"));

@@ -18,7 +18,7 @@ use crate::lesson::{Course, Stage, StudentResponse};
 use crate::raft::ReplicaId;
 use serde_json::{Value, json};
 
-const VERSIONS: [&str; 6] = ["1.4", "1.5", "1.6", "1.7", "1.8", "1.9"];
+const VERSIONS: [&str; 7] = ["1.4", "1.5", "1.6", "1.7", "1.8", "1.9", "1.10"];
 
 fn recorded(name: &str, version: &str) -> Value {
     serde_json::from_str(&std::fs::read_to_string(format!("tests/golden/{name}-{version}.json")).unwrap()).unwrap()
@@ -83,7 +83,7 @@ fn finish_attempt(tab: &mut BrowserTab, visit: &Value) {
 
 #[test]
 fn results_since_1_3_keep_their_grades_for_every_case_of_every_challenge() {
-    for set in ["1.3", "1.4", "1.5", "1.6", "1.7", "1.8", "1.9"]
+    for set in ["1.3", "1.4", "1.5", "1.6", "1.7", "1.8", "1.9", "1.10"]
         .map(|version| recorded("grades", version))
         .iter()
         .flat_map(|sets| sets.as_array().unwrap())
@@ -227,7 +227,7 @@ fn a_link_keeps_the_view_of_its_node() {
 
 #[test]
 fn an_election_by_hand_keeps_its_steps_in_its_link_and_after_a_reload() {
-    for version in ["1.7", "1.8", "1.9"] {
+    for version in ["1.7", "1.8", "1.9", "1.10"] {
         let election = &recorded("visits", version)["election"];
         for tab in [BrowserTab::open(text(&election["link"])), reloaded(election)] {
             assert!(tab.page().runs.election().is_some());
@@ -239,7 +239,7 @@ fn an_election_by_hand_keeps_its_steps_in_its_link_and_after_a_reload() {
 
 #[test]
 fn an_answer_that_was_playing_continues() {
-    for version in ["1.7", "1.8", "1.9"] {
+    for version in ["1.7", "1.8", "1.9", "1.10"] {
         let tab = reloaded(&recorded("visits", version)["answer"]);
         let passage = tab.page().school.unfinished_passage().unwrap();
         assert_eq!((passage.is_answer, passage.index), (true, 0));
@@ -257,7 +257,7 @@ fn answer_to(question: &Value) -> String {
 
 #[test]
 fn a_question_about_a_lost_write_keeps_its_run_and_its_answer() {
-    for version in ["1.8", "1.9"] {
+    for version in ["1.8", "1.9", "1.10"] {
         let headline = answer_to(&recorded("visits", version)["question"]);
         assert!(headline.ends_with("1 was lost."), "{headline}");
     }
@@ -266,6 +266,19 @@ fn a_question_about_a_lost_write_keeps_its_run_and_its_answer() {
 #[test]
 fn a_question_about_a_read_keeps_its_changed_option_and_its_answer() {
     // Without the no-op entry, this read would wait for a write.
-    let headline = answer_to(&recorded("visits", "1.9")["read"]);
-    assert!(headline.starts_with("Node 3 answered the read with x = 1"), "{headline}");
+    for version in ["1.9", "1.10"] {
+        let headline = answer_to(&recorded("visits", version)["read"]);
+        assert!(headline.starts_with("Node 3 answered the read with x = 1"), "{headline}");
+    }
+}
+
+#[test]
+fn a_comparison_with_a_note_keeps_both_in_its_link() {
+    let comparison = &recorded("visits", "1.10")["comparison"];
+    assert_eq!(reloaded(comparison).moment(), text(&comparison["moment"]));
+    let mut recipient = BrowserTab::open(text(&comparison["link"]));
+    recipient.play(PageMsg::Tick(0.0));
+    let source = recipient.page().source();
+    assert_eq!(source.caption().unwrap().text, "KRaft waits for a timer.");
+    assert!(source.differences()[0].starts_with("In KRaft, the voters wait"), "{:?}", source.differences());
 }

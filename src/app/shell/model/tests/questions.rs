@@ -287,6 +287,9 @@ fn an_answer_reports_the_fate_that_a_write_has_in_the_rest_of_the_run() {
                 tab.page().session().unwrap().after_step(end.steps() - 1).and_then(|before| before.next_event());
             if explanation.starts_with("It timed out") {
                 assert!(!matches!(event.unwrap().name, EventName::Delivery { .. }), "{case}");
+            } else if explanation.starts_with("The others still") {
+                let knows_leader = |id| end.status(id).is_some_and(|status| status.leader.is_some());
+                assert!(verdict.ends_with("pre-vote.") && end.ids().any(knows_leader), "{case}");
             } else {
                 assert!(explanation.starts_with(node), "{case}");
             }

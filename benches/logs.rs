@@ -10,8 +10,8 @@ mod native {
     use crate::size::{is_tiny, sized};
     use cpu_time::ProcessTime;
     use peak_alloc::PeakAlloc;
+    use raftwerk::reports::logs::report;
     use raftwerk::trace::Importer;
-    use raftwerk::view::log_report::report;
     use std::fs::{self, File};
     use std::io::{BufWriter, Write};
 

@@ -1,10 +1,9 @@
 //! Runs arbitrary logs and patterns through the importer and everything that displays its result. Shared by the fuzz
 //! targets and `tests/formats/trace/mutations.rs`.
 
-use raftwerk::page::time::TimeMsg;
-use raftwerk::page::traced::ImportedLogs;
+use raftwerk::reports::logs::ImportedLogs;
+use raftwerk::reports::{TimeMsg, logs};
 use raftwerk::trace::{Importer, Replay};
-use raftwerk::view::{log_panels, log_report, traced};
 
 /// A form feed separates files. Returns the codes of the violations, if anything was imported.
 pub fn import(logs: &[u8], patterns: &str) -> Option<Vec<&'static str>> {
@@ -16,18 +15,18 @@ pub fn import(logs: &[u8], patterns: &str) -> Option<Vec<&'static str>> {
     });
     let (import, mut codes) = (import.ok()?, Vec::new());
     assert!(import.understood + import.rejected <= import.lines);
-    for section in log_report::report(&import) {
+    for section in logs::report(&import) {
         assert!(section.faults.iter().all(|finding| finding.evidence.last() == Some(&finding.at)));
         codes.extend(section.faults.iter().map(|finding| finding.code));
     }
     for section in import.sections {
         assert!(section.trace.events.is_sorted_by_key(|event| event.at_us));
         let (end, mut replay) = (section.trace.events.len(), Replay::new(section.trace));
-        drop(log_panels::axis(&replay, section.clock, &traced::leadership_timeline(&replay)));
+        drop(logs::axis(&replay, section.clock, &logs::leadership_timeline(&replay)));
         for position in [end, end / 2, 0] {
             replay.go_to(position);
-            assert!(!traced::scene(&replay).nodes.is_empty());
-            drop((traced::narration(&replay), log_panels::sequence(&replay, 12)));
+            assert!(!logs::scene(&replay).nodes.is_empty());
+            drop((logs::narration(&replay), logs::sequence(&replay, 12)));
         }
     }
     // The page replays a recording from its messages, and draws the first violation.

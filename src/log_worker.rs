@@ -3,7 +3,7 @@
 
 #[cfg(target_arch = "wasm32")]
 mod worker {
-    use raftwerk::page::log_import::Imported;
+    use raftwerk::reports::logs::Imported;
     use std::io::{self, BufReader, Read};
     use wasm_bindgen::prelude::*;
 

@@ -10,7 +10,7 @@ mod contract;
 #[path = "common/live.rs"]
 mod live;
 #[cfg(target_arch = "wasm32")]
-#[path = "app/practice/golden.rs"]
+#[path = "app/practice.rs"]
 mod practice;
 #[cfg(target_arch = "wasm32")]
 #[path = "common/sleep.rs"]

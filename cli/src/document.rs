@@ -5,11 +5,11 @@ use crate::input;
 use crate::output::print_diagnostic;
 use anyhow::{Context, Result, bail};
 use raftwerk::experiment::Design;
-use raftwerk::page::content::{self, Content};
+use raftwerk::reports::content::Content;
+use raftwerk::reports::{content, finding};
 use raftwerk::scenario::{Run, link, read_json};
 use raftwerk::session::Session;
 use raftwerk::setup::{Column, Table, evaluate};
-use raftwerk::view::findings::finding;
 use std::path::Path;
 
 /// Twice the JSON reader's limit, to allow for UTF-16.

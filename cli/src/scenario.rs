@@ -6,10 +6,9 @@ use crate::output::{Output, Verdict, print_diagnostic};
 use crate::page::default_url;
 use anyhow::{Result, ensure};
 use clap::{ValueEnum, value_parser};
-use raftwerk::page::export::{MERMAID_MAX, last_fitting_end, mermaid_length};
+use raftwerk::reports::{MERMAID_MAX, export, last_fitting_end, mermaid_length, wording};
 use raftwerk::scenario::POSITION_MAX;
 use raftwerk::session::Session;
-use raftwerk::view::{export, say};
 use serde_json::{Value, json};
 use std::path::PathBuf;
 
@@ -165,7 +164,7 @@ fn print_json(session: &Session, output: &mut Output) -> Result<()> {
         let is_last = lines.last().is_none_or(|line| line.step == session.position());
         output.print_line(export::as_json_lines(lines).trim_end().replace('\n', ",\n") + if is_last { "" } else { "," })
     })?;
-    let (_, changed_rules_notice) = say::changed_rules_notice(session);
+    let (_, changed_rules_notice) = wording::changed_rules_notice(session);
     let outcome = json!({
         "events": session.position().to_string(),
         "now_us": session.playhead_us().to_string(),
@@ -179,13 +178,13 @@ fn print_json(session: &Session, output: &mut Output) -> Result<()> {
 }
 
 fn outcome_text(session: &Session) -> Vec<String> {
-    let leader_text = session.leader().map(|(id, term)| format!("{} (term {term})", say::node(session, id)));
+    let leader_text = session.leader().map(|(id, term)| format!("{} (term {term})", wording::node(session, id)));
     let mut lines = vec![
         format!("Events: {}", session.position()),
-        format!("Time: {}", say::language().time(session.playhead_us())),
+        format!("Time: {}", wording::language().time(session.playhead_us())),
         format!("Leader: {}", leader_text.as_deref().unwrap_or("none")),
     ];
-    let (_, changed_rules_notice) = say::changed_rules_notice(session);
+    let (_, changed_rules_notice) = wording::changed_rules_notice(session);
     lines.extend(Some(changed_rules_notice).filter(|changed_rules_notice| !changed_rules_notice.is_empty()));
     let violations = violations(session);
     if violations.is_empty() {
@@ -213,14 +212,14 @@ impl Violation {
 
 /// The violations up to the session's position.
 pub(crate) fn violations(session: &Session) -> Vec<Violation> {
-    let (language, terminology) = (say::language(), say::words(session));
+    let (language, terminology) = (wording::language(), wording::words(session));
     // `property` returns a tuple whose first item is the name. Users count nodes from 1.
     let violations = session.sim().violations().iter().map(|violation| Violation {
         name: language.property(terminology, violation.property).0.to_string(),
         property: raftwerk::text::STABLE.property(terminology, violation.property).0.to_string(),
         step: violation.step,
         node: violation.replica.0 + 1,
-        text: say::plain(session, &say::violation(session, violation)),
+        text: wording::plain(session, &wording::violation(session, violation)),
     });
     violations.collect()
 }

@@ -3,9 +3,10 @@
 use crate::input;
 use crate::output::{Output, Verdict, new_progress_bar, print_diagnostic};
 use anyhow::{Context, Result, ensure};
+use raftwerk::reports::logs::{report, summary};
+use raftwerk::reports::{Citation, Finding, SectionReport};
 use raftwerk::text::stable_section_title;
 use raftwerk::trace::{Import, Importer};
-use raftwerk::view::log_report::{Citation, Finding, SectionReport, report, summary};
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
 use std::fs::File;

@@ -301,6 +301,6 @@ impl Simulation {
         }
         // The package has no branches or undo, so the session need not keep any.
         self.session.forget_others();
-        self.session.act_all(&commands).map_err(|problem| act_error(&self.session, &problem))
+        self.session.perform_all(&commands).map_err(|problem| act_error(&self.session, &problem))
     }
 }

@@ -134,7 +134,7 @@ pub fn situation(base: &Record, lines: &[Line]) -> Result<Session, InputError> {
 fn perform(session: &mut Session, action: ClusterAction) {
     let action_commands = commands(session, action);
     // These actions are valid for any node that has just started, so they cannot fail.
-    let _ = session.act_all(&action_commands);
+    let _ = session.perform_all(&action_commands);
 }
 
 #[cfg(test)]

@@ -48,8 +48,8 @@ pub fn commit(session: &mut Session, count: u8) {
 /// All nodes lose power after a commit, and start again.
 pub fn power_failure(session: &mut Session) {
     commit(session, 2);
-    session.act_all(&[0, 1, 2].map(crash)).unwrap();
-    session.act_all(&[0, 1, 2].map(restart)).unwrap();
+    session.perform_all(&[0, 1, 2].map(crash)).unwrap();
+    session.perform_all(&[0, 1, 2].map(restart)).unwrap();
     wait(session, 10_000_000);
 }
 

@@ -1,4 +1,4 @@
-// Keys, pastes and reloads in the editors of walkthroughs and state tables. tests/app/storage covers the rules in depth.
+// Keys, pastes and reloads in the editors of walkthroughs and state tables. src/app/shell/model/tests/storage covers the rules in depth.
 
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";

@@ -1,4 +1,4 @@
-// The assignment and the experiment that released versions stored and shared. tests/app/storage/releases.rs opens the rest.
+// The assignment and the experiment that released versions stored and shared. src/app/shell/model/tests/storage/releases.rs opens the rest.
 
 import assert from "node:assert/strict";
 import { test } from "node:test";

@@ -1,4 +1,4 @@
-// Saved work, the URL and the history in a real browser. tests/app/storage covers the rules in depth.
+// Saved work, the URL and the history in a real browser. src/app/shell/model/tests/storage covers the rules in depth.
 
 import assert from "node:assert/strict";
 import { test } from "node:test";

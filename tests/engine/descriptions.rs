@@ -2,13 +2,9 @@
 
 use crate::outcomes::{THREE_LOGS, time_out};
 use crate::properties::script::{id, open_link, raft};
-use raftwerk::reports::{next_events, previews};
+use raftwerk::reports::{describe_last_event, entry_forecasts, narration, next_events, previews, wording};
 use raftwerk::scenario::Run;
 use raftwerk::session::Session;
-use raftwerk::view::narration::narration;
-use raftwerk::view::protocol::forecast::entry_forecasts;
-use raftwerk::view::protocol::narration::describe_last_event;
-use raftwerk::view::say;
 use serde_json::json;
 
 #[track_caller]
@@ -91,7 +87,7 @@ fn an_entry_on_one_node_can_still_commit_only_if_that_node_can_be_elected() {
         (2, 3, "can still be committed, for example with B as the leader."),
         (3, 2, "can still be committed, for example with C as the leader."),
     ] {
-        let text = say::plain(&session, &say::entry(&session, id(node), offset).unwrap());
+        let text = wording::plain(&session, &wording::entry(&session, id(node), offset).unwrap());
         assert!(text.ends_with(expected), "{text}");
         assert!(entry_forecasts(&session).iter().any(|it| it.reason.ends_with(expected)));
     }

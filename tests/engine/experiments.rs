@@ -4,10 +4,10 @@ use crate::seeds::seeds;
 use raftwerk::experiment::{Distribution, Measure, Report, Study, Summary};
 use raftwerk::hunt::{RandomSearch, SearchCriteria};
 use raftwerk::raft::{Family, Impact, Variant};
+use raftwerk::reports::wording;
 use raftwerk::scenario::{Code, InputError, Run};
 use raftwerk::session::Session;
 use raftwerk::sim::Command;
-use raftwerk::view::say;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 
@@ -136,7 +136,7 @@ fn a_change_survives_files_and_links_and_marks_the_run() {
         assert_eq!(scenario.protocol.changes().len(), 1, "{settings}");
         assert_eq!(Run::from_json(&scenario.to_json()).as_ref(), Ok(&scenario));
         assert_eq!(Run::from_link(&scenario.to_link()), Ok(Some(scenario)));
-        assert_eq!(say::changed_rules_notice(&session).0, "not Raft: changed rules");
+        assert_eq!(wording::changed_rules_notice(&session).0, "not Raft: changed rules");
     }
 }
 

@@ -3,11 +3,11 @@
 use raftwerk::explain::{Question, QuestionAnswer, ask};
 use raftwerk::raft::classic::{ClassicSettings, Rules};
 use raftwerk::raft::{Family, Log, Payload, ProtocolSettings, ReplicaId, RoleKind, Timer, TimerKind};
+use raftwerk::reports::wording;
 use raftwerk::reports::wording::describe;
 use raftwerk::scenario::{Run, Start};
 use raftwerk::session::Session;
 use raftwerk::sim::{Command, EventName, Groups};
-use raftwerk::view::say;
 
 /// So slow that nobody campaigns by himself while somebody looks.
 fn slow(heartbeat_ms: u32, no_op: bool) -> ProtocolSettings {
@@ -106,7 +106,7 @@ fn step_through(session: &mut Session, names: &[&str], is_so: impl Fn(&Session) 
     let mut said = Vec::new();
     while !is_so(session) {
         assert!(session.step() && said.len() < 2_000, "it comes about");
-        let sentence = say::plain(session, &describe(session, session.last_trace(), false));
+        let sentence = wording::plain(session, &describe(session, session.last_trace(), false));
         let is_number = |text: &str| text.bytes().next().is_some_and(|byte| byte.is_ascii_digit());
         assert!(!sentence.split("ode ").skip(1).any(is_number), "{sentence}");
         said.push(sentence);
@@ -195,7 +195,7 @@ fn figure_8_d_an_entry_on_a_majority_is_overwritten() {
     let question = Question::WhyNotCommitted { offset: 1 };
     let answer = ask(session.sim(), session.playhead_us(), [], question);
     assert_eq!(answer, QuestionAnswer::OfAnOlderEpoch { leader: ReplicaId(0), epoch_start: 2 });
-    let says = say::answer(&session, question);
+    let says = wording::answer(&session, question);
     assert!(
         says.plain(session.names()).contains("S1 must commit the first entry of its own term, at index 3")
             && says.reference.contains("§5.4.2"),

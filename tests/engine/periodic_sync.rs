@@ -23,7 +23,7 @@ fn a_crash_loses_the_entries_after_the_last_sync() {
         commit(&mut session, 2);
 
         let mut flushed = session.clone();
-        flushed.act_all(&[Command::Crash { replica: ReplicaId(1), keep_unflushed: true }, restart(1)]).unwrap();
+        flushed.perform_all(&[Command::Crash { replica: ReplicaId(1), keep_unflushed: true }, restart(1)]).unwrap();
         assert_eq!((end(&flushed), flushed.sim().has_lost_a_disk()), (synced_end + 2, false), "{family:?}");
 
         session.act(crash(1)).unwrap();
@@ -108,7 +108,7 @@ fn random_faults_with_periodic_syncs_replay_from_their_links() {
             let who = (node(), node(), node());
             let _ = match scale(random.draw(), 40) {
                 0 => session.perform(set_interval(who.0.0, scale(random.draw(), 4) * 500_000)),
-                1 => session.act_all(&[crash(who.0.0), restart(who.0.0)]),
+                1 => session.perform_all(&[crash(who.0.0), restart(who.0.0)]),
                 2..=4 => session.act(random_command(session.sim(), &mut random, who, false)),
                 _ => {
                     session.step();

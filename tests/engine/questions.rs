@@ -4,10 +4,10 @@ use raftwerk::explain::{Question, QuestionAnswer, ask};
 use raftwerk::raft::classic::ClassicSettings;
 use raftwerk::raft::kraft::Note;
 use raftwerk::raft::{Either, ProtocolSettings, Replica, ReplicaId, ReplicaSet, RoleKind, Verdict};
+use raftwerk::reports::election_forecasts;
 use raftwerk::scenario::{Run, Start};
 use raftwerk::session::Session;
 use raftwerk::sim::{Command, TraceEventKind};
-use raftwerk::view::protocol::forecast::election_forecasts;
 
 fn ids(all: &[u8]) -> ReplicaSet {
     let mut set = ReplicaSet::default();

@@ -10,14 +10,15 @@ mod released;
 mod story;
 
 use raftwerk::explain::{Headline, Write};
+use raftwerk::lesson;
 use raftwerk::lesson::beat::Beats;
-use raftwerk::lesson::unit::{self, Unit};
-use raftwerk::lesson::{self, ChapterWording, Course, Lesson, LessonStart, LessonWording, Question, StudentResponse};
+use raftwerk::lesson::unit::Unit;
+use raftwerk::lesson::{ChapterWording, Course, Lesson, LessonStart, LessonWording, Question, StudentResponse, unit};
 use raftwerk::raft::ReplicaSet;
+use raftwerk::reports::text_columns;
 use raftwerk::scenario::Run;
 use raftwerk::session::Session;
 use raftwerk::text::TONGUES;
-use raftwerk::view::draw::text_columns;
 use raftwerk_course::{demos, files, generate};
 use std::collections::BTreeMap;
 

@@ -1,8 +1,8 @@
 //! The catalogue's choice of messages.
 
 use raftwerk::explain::{Question, QuestionAnswer};
-use raftwerk::page::settings::{Kind, fields};
 use raftwerk::raft::{ClientResponse, Either, Family, ProtocolSettings, ReplicaId, ReplicaSet, classic};
+use raftwerk::reports::{FieldKind, settings_fields};
 use raftwerk::scenario::Run;
 use raftwerk::sim::CommandError;
 use raftwerk::text::{
@@ -90,9 +90,9 @@ fn every_setting_option_and_rule_has_a_label_in_every_language() {
         for rule in ProtocolSettings::rules(family) {
             assert!(!language.switch(rule).is_empty(), "{rule}");
         }
-        for field in fields(family) {
+        for field in settings_fields(family) {
             assert!(!language.setting(field.path).0.is_empty(), "{}", field.path);
-            if let Kind::Choice(get, set) = field.kind {
+            if let FieldKind::Choice(get, set) = field.kind {
                 let is_option = |&index: &usize| {
                     let mut record = Run::of(family).try_into().unwrap();
                     set(&mut record, index);

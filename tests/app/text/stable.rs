@@ -1,11 +1,11 @@
 //! The keys and values that the package returns are those of release 1.0, which wrote `tests/golden/fields.txt`.
 
 use raftwerk::raft::ReplicaId;
+use raftwerk::reports::fields;
 use raftwerk::scenario::Run;
 use raftwerk::session::Session;
 use raftwerk::sim::{EventName, Property};
 use raftwerk::text::STABLE;
-use raftwerk::view::inspect;
 use std::collections::BTreeSet;
 
 /// The number of golden links that release 1.0 had.
@@ -34,7 +34,7 @@ fn collect(session: &Session, visited: &mut Vec<EventName>, lines: &mut BTreeSet
     }
     let is_affected =
         |id: &ReplicaId| visited.is_empty() || session.last_step().iter().any(|event| event.replica == *id);
-    for row in sim.ids().take(5).filter(is_affected).flat_map(|id| inspect::replica_in(STABLE, session, sim, id)) {
+    for row in sim.ids().take(5).filter(is_affected).flat_map(|id| fields::replica_in(STABLE, session, sim, id)) {
         add("node", row.name, &row.value);
     }
     for (key, flight) in sim.flights().take(5) {
@@ -44,7 +44,7 @@ fn collect(session: &Session, visited: &mut Vec<EventName>, lines: &mut BTreeSet
         }
         visited.push(name);
         add("message", "text", &STABLE.message(&flight.message.summary()));
-        for row in inspect::in_flight_in(STABLE, session, sim, &name).unwrap().rows {
+        for row in fields::in_flight_in(STABLE, session, sim, &name).unwrap().rows {
             add("message", row.name, &row.value);
         }
     }

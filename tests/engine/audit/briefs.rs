@@ -6,10 +6,10 @@ use super::facts::{
 use super::replicas::Replicas;
 use super::report::{Exemption, Report};
 use raftwerk::raft::{Payload, Replica, ReplicaId, RoleKind, TaskKind, TimerKind, Verdict};
+use raftwerk::reports::{last_notable_change, narration};
 use raftwerk::session::Session;
 use raftwerk::sim::{Command, EventName, HandledInput, InputSource, Sim, TraceEvent, TraceEventKind, client_id};
 use raftwerk::text::{Part, Referent};
-use raftwerk::view::narration::{last_notable_change, narration};
 use std::sync::LazyLock;
 
 /// A sentence that fits a template.

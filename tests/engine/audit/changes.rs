@@ -5,9 +5,9 @@ use super::facts::{id, log, status, those, voter_sets};
 use super::report::Report;
 use super::verdicts::list;
 use raftwerk::raft::{AnyReplica, Replica, RoleKind, Timer, TimerKind, Verdict};
+use raftwerk::reports::{AppliedRule, rule_wording};
 use raftwerk::session::Session;
 use raftwerk::sim::{Command, Sim, TraceEventKind, client_number};
-use raftwerk::view::protocol::rules::{AppliedRule, wording};
 
 /// An effect of an event, as the phrases of which an action must contain one.
 type Effect = Vec<String>;
@@ -141,7 +141,7 @@ pub fn audit(session: &Session, before: &Sim, rows: &[AppliedRule], report: &mut
         return;
     }
     let actions: Vec<_> =
-        rows.iter().filter(|row| row.passed.is_none()).map(|row| (row.rule.id, wording(row.rule))).collect();
+        rows.iter().filter(|row| row.passed.is_none()).map(|row| (row.rule.id, rule_wording(row.rule))).collect();
     let started = those(after, |node| status(before, node).is_none() && status(after, node).is_some());
     let effects = (1..=after.replicas()).flat_map(|node| variables(before, after, node));
     let effects = effects.chain(messages(session)).chain(started.iter().map(|_| effect(&["starts from"])));

@@ -4,9 +4,9 @@ use super::facts::{holders, id, is_same, log, named_nodes, newest_leader, status
 use super::report::{Exemption, Report};
 use crate::properties::random::{Random, try_apply};
 use raftwerk::raft::Entry;
+use raftwerk::reports::wording;
 use raftwerk::session::Session;
 use raftwerk::sim::{Command, EventName, Sim};
-use raftwerk::view::say;
 use std::collections::BTreeSet;
 
 const VERDICTS: [&str; 4] =
@@ -70,7 +70,7 @@ pub fn audit(session: &Session, random: &mut Random, report: &mut Report) {
         let entry =
             log(sim, node).get(offset).filter(|&it| !is_committed(sim, offset, it) && seen.insert((offset, it.epoch)));
         let Some(entry) = entry else { continue };
-        let text = say::entry(session, id(node), offset).expect("the node has it").plain(&[]);
+        let text = wording::entry(session, id(node), offset).expect("the node has it").plain(&[]);
         super::wording::audit_text(session, "an entry", &text, report);
         super::pauses::audit_text(session, &text, report);
         let verdict = VERDICTS.into_iter().position(|it| text.contains(it));
@@ -113,5 +113,5 @@ fn an_entry_that_an_interrupted_repair_can_save_is_not_ruled_out() {
     let (session, mut random) = (Session::from_run(run).unwrap(), Random::new(0));
     let entry = log(session.sim(), 3).get(1).unwrap();
     assert!((0..2_000).any(|_| can_be_committed(session.sim(), 1, entry, &mut random) == Some(true)));
-    assert!(!say::entry(&session, id(3), 1).unwrap().plain(&[]).contains("never"));
+    assert!(!wording::entry(&session, id(3), 1).unwrap().plain(&[]).contains("never"));
 }

@@ -6,12 +6,12 @@ use crate::slow_disks::{Faults, set_durations, stall, write};
 use crate::unsynced::{HOUR_US, crash, restart, set_interval};
 use raftwerk::raft::ProtocolSettings;
 use raftwerk::raft::classic::Reads;
+use raftwerk::reports::narration;
 use raftwerk::scenario::Run;
 use raftwerk::session::Session;
 use raftwerk::sim::{
     Action, ClientOptions, Command, Durations, ExtendedNote, LossCause, Placed, Property, Sim, TraceEventKind,
 };
-use raftwerk::view::narration::narration;
 use std::sync::LazyLock;
 
 /// A run with random durations and faults. With `loses_data`, disks also lose acknowledged writes.
@@ -61,7 +61,7 @@ pub fn troubled(seed: u64) -> Session {
         session.act(write(leader.0, 1)).expect("the leader runs");
     } else {
         let add = Command::AddClient { options: ClientOptions::default() };
-        session.act_all(&[add, Command::SetRate { client: 0, every_us: 700_000 }]).expect("there is room");
+        session.perform_all(&[add, Command::SetRate { client: 0, every_us: 700_000 }]).expect("there is room");
     }
     session
 }
@@ -236,7 +236,7 @@ pub fn withholds(session: &Session) -> bool {
 pub fn audit_event(session: &Session, before: &Sim, report: &mut Report) {
     static TEMPLATES: LazyLock<[Template; EVENTS.len()]> = LazyLock::new(|| EVENTS.map(Template::new));
     let (sim, text) = (session.sim(), narration(session, true).full.plain(&[]));
-    let first = usize::try_from(raftwerk::view::say::words(session).number(0)).unwrap();
+    let first = usize::try_from(raftwerk::reports::wording::words(session).number(0)).unwrap();
     let sends = |node: u8| {
         sim.last_step()
             .iter()

@@ -10,10 +10,9 @@ use crate::properties::random::{Random, try_apply};
 use crate::properties::script::Script;
 use crate::properties::tables::disturb;
 use raftwerk::raft::{Entry, RoleKind};
+use raftwerk::reports::{Forecast, election_forecasts, entry_forecasts, wording};
 use raftwerk::session::Session;
 use raftwerk::sim::{Command, Property, Sim, TraceEventKind};
-use raftwerk::view::protocol::forecast::{Forecast, election_forecasts, entry_forecasts};
-use raftwerk::view::say;
 
 const MISCOUNTING_LEADER: Exemption = Exemption { reason: "a deposed leader may count copies wrongly", percent_max: 1 };
 const LAST_ATTEMPT: Exemption = Exemption { reason: "a node that shuts down is still campaigning", percent_max: 1 };
@@ -212,7 +211,7 @@ fn reason_fault(sim: &Sim, node: u8, reason: &str) -> Option<&'static str> {
 fn last_entry(session: &Session, row: &Forecast) -> Option<(u64, Entry)> {
     let (sim, (range, _)) = (session.sim(), row.subject.split_once(':')?);
     let (range, term) = range.split_once('(').map_or((range, None), |(range, term)| (range, numbers(term).pop()));
-    let offset = numbers(range).pop()? as u64 - say::words(session).number(0);
+    let offset = numbers(range).pop()? as u64 - wording::words(session).number(0);
     let mut copies = (1..=sim.replicas()).filter_map(|node| log(sim, node).get(offset));
     let entry = term.map_or(sim.ever_committed(offset), |term| copies.find(|entry| entry.epoch as usize == term))?;
     Some((offset, entry))
@@ -305,7 +304,7 @@ pub fn audit(session: &Session, random: &mut Random, report: &mut Report) {
         note(&row, &ELECTION_VERDICTS, election_fault(session, node, &row, report), report);
     }
     for node in 1..=session.sim().replicas() {
-        let reason = say::node_reason(session, id(node)).plain(&[]);
+        let reason = wording::node_reason(session, id(node)).plain(&[]);
         let row = Forecast { subject: format!("Node {node}"), reason, demonstration: None };
         note(&row, &[], reason_fault(session.sim(), node, &row.reason), report);
     }

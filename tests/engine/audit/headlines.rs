@@ -10,10 +10,10 @@ use super::results::{Fact, Results, write_name};
 use super::retries::without_retries;
 use super::{earlier_terms, elections, losses, news, stalls};
 use raftwerk::raft::{Entry, Replica, RoleKind};
+use raftwerk::reports::narration;
 use raftwerk::session::Session;
 use raftwerk::sim::Sim;
 use raftwerk::text::{Part, Referent};
-use raftwerk::view::narration::narration;
 use std::collections::BTreeSet;
 use std::sync::LazyLock;
 

@@ -6,10 +6,9 @@ use super::facts::{numbers, status, term};
 use super::report::Report;
 use raftwerk::decision::Replay;
 use raftwerk::raft::{RoleKind, TaskKind, Verdict};
-use raftwerk::reports::wording;
+use raftwerk::reports::{last_notable_change, narration, wording};
 use raftwerk::session::Session;
 use raftwerk::sim::{Command, ExtendedNote, HandledInput, InputSource, Sim, TraceEventKind, notes_of};
-use raftwerk::view::narration::{last_notable_change, narration};
 use regex::Regex;
 use std::sync::LazyLock;
 

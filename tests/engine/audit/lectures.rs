@@ -5,11 +5,10 @@ use super::staging::{Lecture, Pace, kraft_without_pre_vote};
 use crate::properties::script::open_link;
 use raftwerk::outcome::candidate_status::candidate_status;
 use raftwerk::raft::RoleKind;
-use raftwerk::reports::{Callout, causes, describe_defeat};
+use raftwerk::reports::{Callout, causes, describe_defeat, narration};
 use raftwerk::scenario::Run;
 use raftwerk::session::Session;
 use raftwerk::sim::Command;
-use raftwerk::view::narration::narration;
 
 const PACES: [Pace; 4] = [Pace::Waves, Pace::Shuffled(1), Pace::Shuffled(2), Pace::Play];
 const INDIRECT_COMMIT: &str =

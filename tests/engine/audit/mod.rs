@@ -54,10 +54,9 @@ use crate::properties::random::Random;
 use crate::seeds::{sample, seeds};
 use raftwerk::cause::Topic;
 use raftwerk::raft::Variant;
+use raftwerk::reports::{Transition, applied_rules};
 use raftwerk::scenario::Run;
 use raftwerk::session::Session;
-use raftwerk::view::protocol::Transition;
-use raftwerk::view::protocol::rules::applied_rules;
 use report::{Exemption, Report};
 
 const SPLIT_BY_WORK: Exemption =

@@ -12,10 +12,10 @@ use crate::unsynced::HOUR_US;
 use raftwerk::explain::Question;
 use raftwerk::outcome::candidate_status::candidate_status;
 use raftwerk::raft::RoleKind;
-use raftwerk::reports::{self, describe_defeat};
+use raftwerk::reports;
+use raftwerk::reports::{describe_defeat, wording};
 use raftwerk::session::Session;
 use raftwerk::sim::{Command, Sim};
-use raftwerk::view::say;
 use regex::Regex;
 use serde_json::json;
 use std::sync::LazyLock;
@@ -58,11 +58,11 @@ fn pause(session: &mut Session, node: u8) {
 }
 
 fn node_reason(session: &Session, node: u8) -> String {
-    say::node_reason(session, id(node)).plain(&[])
+    wording::node_reason(session, id(node)).plain(&[])
 }
 
 fn answer(session: &Session, node: u8) -> String {
-    say::answer(session, Question::WhyNotElected { replica: id(node) }).plain(&[])
+    wording::answer(session, Question::WhyNotElected { replica: id(node) }).plain(&[])
 }
 
 const OVERTURNED: [&str; 4] = ["an answer", "a node's reason", "the summary of the answers", "a stall"];
@@ -88,7 +88,7 @@ fn audit_resume(session: &Session, report: &mut Report) {
         let is_negative = reason.contains("cannot") || reason.contains("make up only");
         check(1, &reason, is_negative && (wins_later || node_reason(&resumed, node).contains("can contact")));
     }
-    let summary = say::answer(session, Question::WhyNobodyElected).plain(&[]);
+    let summary = wording::answer(session, Question::WhyNobodyElected).plain(&[]);
     let has_winner = !those(sim, |node| can_win(&resumed, node)).is_empty();
     check(2, summary.split('.').next().unwrap_or_default(), summary.starts_with("No node") && has_winner);
     let text = headline(session);
@@ -99,7 +99,7 @@ fn audit_resume(session: &Session, report: &mut Report) {
 fn audit_last_entry(session: &Session, report: &mut Report) -> Option<()> {
     let (sim, leader) = (session.sim(), newest_leader(session.sim())?);
     let offset = log(sim, leader).end_offset().checked_sub(1)?;
-    let text = say::entry(session, id(leader), offset)?.plain(&[]);
+    let text = wording::entry(session, id(leader), offset)?.plain(&[]);
     audit_text(session, &text, report);
     let named: Nodes = text.split('.').filter(|it| it.ends_with("paused")).flat_map(named_nodes).collect();
     let is_awaited = |&node: &u8| sim.is_voter(id(node)) && log(sim, node).end_offset() <= offset;
@@ -158,7 +158,7 @@ fn a_write_waits_for_paused_followers_and_stalled_disks() {
         pause(&mut session, 3);
         session.append(2, 1);
         session.run_ms(100);
-        let entry = say::entry(&session, id(2), session.status(2).end_offset - 1).unwrap().plain(&[]);
+        let entry = wording::entry(&session, id(2), session.status(2).end_offset - 1).unwrap().plain(&[]);
         assert!(entry.contains("Node 3 is paused. The disk of node 1 is stalled."), "{entry}");
         pause(&mut session, 1);
         assert_eq!(node_reason(&session, 2), "This leader cannot commit a new write while nodes 1 and 3 are paused.");
@@ -186,7 +186,7 @@ pub fn leader_without_successor() -> Session {
     session.append(2, 1);
     pause(&mut session, 2);
     session.run_ms(500);
-    session.act_all(&[1, 3].map(|node| Command::SetTimeout { replica: id(node), after_us: 50_000_000 })).unwrap();
+    session.perform_all(&[1, 3].map(|node| Command::SetTimeout { replica: id(node), after_us: 50_000_000 })).unwrap();
     session
 }
 
@@ -206,8 +206,8 @@ pub fn paused_rival() -> Session {
     let mut session = raft(5, json!({}));
     time_out(&mut session, 1);
     time_out(&mut session, 2);
-    session.act_all(&[3, 4].map(|node| Command::SetCut { from: id(node), to: id(1), is_cut: true })).unwrap();
-    session.act_all(&[2, 3].map(|node| Command::Pause { replica: id(node) })).unwrap();
+    session.perform_all(&[3, 4].map(|node| Command::SetCut { from: id(node), to: id(1), is_cut: true })).unwrap();
+    session.perform_all(&[2, 3].map(|node| Command::Pause { replica: id(node) })).unwrap();
     session
 }
 

@@ -1,8 +1,8 @@
 //! Repeats an action as the button that it came from would act, independently of the product's moves.
 
 use super::blame::repeat;
-use raftwerk::page::protocol::Bulk;
 use raftwerk::raft::RoleKind;
+use raftwerk::reports::Bulk;
 use raftwerk::session::Session;
 use raftwerk::sim::{Action, Command, EventName, FlightName, Placed, Sim};
 

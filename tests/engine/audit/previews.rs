@@ -5,10 +5,9 @@ use super::report::Report;
 use crate::properties::random::Random;
 use raftwerk::explain::change;
 use raftwerk::raft::{Replica, RoleKind, Status, Verdict};
-use raftwerk::reports::{next_events, previews};
+use raftwerk::reports::{next_events, previews, wording};
 use raftwerk::session::Session;
 use raftwerk::sim::{Command, HandledInput, InputSource, Sim, TraceEventKind};
-use raftwerk::view::say;
 use std::sync::LazyLock;
 
 /// A clause without its subject.
@@ -164,7 +163,7 @@ fn audit_preview(session: &Session, input: &HandledInput, node: u8, preview: &st
         node,
         was,
         is,
-        first: say::words(session).first,
+        first: wording::words(session).first,
         numbers: Vec::new(),
     };
     if !text.starts_with(claim.lead()) {

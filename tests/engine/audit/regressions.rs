@@ -2,11 +2,10 @@
 
 use raftwerk::raft::{Family, ProtocolSettings, ReplicaId, Variant};
 use raftwerk::reports::inspector::past_event;
-use raftwerk::reports::{Callout, causes, wording};
+use raftwerk::reports::{Callout, causes, narration, wording};
 use raftwerk::scenario::Run;
 use raftwerk::session::Session;
 use raftwerk::sim::Command;
-use raftwerk::view::narration::narration;
 
 pub fn open(link: &str) -> Session {
     Session::from_run(Run::from_link(link).unwrap().unwrap()).unwrap()
@@ -176,7 +175,7 @@ fn second_vote(variant: Variant, events: u64) -> Session {
     let number = session.sim().flights().next().map(|(key, _)| key.number).unwrap();
     let deliver = |from| Command::RunNow { event: (from, voter, number, false).into() };
     session
-        .act_all(&[
+        .perform_all(&[
             Command::SetHeld { from: second, to: voter, number, is_copy: false, is_held: true },
             deliver(first),
             Command::Crash { replica: voter, keep_unflushed: false },

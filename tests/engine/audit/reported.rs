@@ -4,12 +4,9 @@ use super::cases;
 use super::facts::{advice, headline, id};
 use crate::properties::script::{Script, kraft, open_link, raft};
 use raftwerk::reports::wording::describe;
+use raftwerk::reports::{Forecast, Transition, applied_rules, election_forecasts, entry_forecasts, narration};
 use raftwerk::session::{Demonstration, Session};
 use raftwerk::sim::Command;
-use raftwerk::view::narration::narration;
-use raftwerk::view::protocol::Transition;
-use raftwerk::view::protocol::forecast::{Forecast, election_forecasts, entry_forecasts};
-use raftwerk::view::protocol::rules::applied_rules;
 use serde_json::json;
 
 /// The rows of *Rules applied* for the last event.

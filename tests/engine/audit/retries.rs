@@ -8,11 +8,11 @@ use crate::properties::random::Random;
 use crate::properties::script::Script;
 use crate::seeds::seeds;
 use raftwerk::raft::{Entry, Family};
+use raftwerk::reports::narration;
 use raftwerk::scenario::Run;
 use raftwerk::session::Session;
 use raftwerk::sim::{ClientOptions, Command};
 use raftwerk::text::{Part, Referent, Sentence};
-use raftwerk::view::narration::narration;
 
 /// The text with its writes named by their values alone, as the other audits expect them.
 pub fn without_retries(text: &str) -> String {

@@ -3,9 +3,8 @@
 use super::regressions::{assert_says, open, quotation, sentence};
 use raftwerk::explain::{Question, QuestionAnswer};
 use raftwerk::reports::inspector::past_event;
-use raftwerk::reports::{StepFilter, listed_steps, wording};
+use raftwerk::reports::{StepFilter, listed_steps, narration, wording};
 use raftwerk::sim::TraceEventKind;
-use raftwerk::view::narration::narration;
 
 const RESIGNED_LEADER_TIMES_OUT: &str =
     "1.AAEEAAIA3AsJAQADBwIFAgAbAgCFjVsCAwEAAAEXAQEBAAAAArtBCD4A18q0AwGs-NncCw2Ns3NQ";

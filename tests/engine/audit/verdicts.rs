@@ -3,9 +3,9 @@
 use super::facts::{Nodes, is_quorum, named_nodes, status, those, voter_sets};
 use super::report::Report;
 use raftwerk::raft::{Family, RequestError, Variant, Verdict};
+use raftwerk::reports::{AppliedRule, rule_wording};
 use raftwerk::session::Session;
 use raftwerk::sim::{Sim, TraceEventKind};
-use raftwerk::view::protocol::rules::{AppliedRule, wording};
 use regex::Regex;
 use serde_json::json;
 use std::sync::LazyLock;
@@ -229,7 +229,7 @@ fn fits_state(it: &Values<'_>, states: [&Sim; 2]) -> bool {
 /// The kind of a rejection in the last event, if there is one. A response that only reports a lost leadership or a
 /// timeout is explained by an action that ends "with an error".
 fn rejection(session: &Session, rows: &[AppliedRule]) -> Option<String> {
-    let reports_error = rows.iter().any(|row| wording(row.rule).contains("with an error"));
+    let reports_error = rows.iter().any(|row| rule_wording(row.rule).contains("with an error"));
     session.last_step().iter().find_map(|event| match event.what {
         TraceEventKind::Sent { summary, .. } if summary.verdict == Verdict::Refused && !reports_error => {
             Some(format!("{:?}", summary.kind))
@@ -267,7 +267,7 @@ fn denies_recent_contact(row: &AppliedRule, values: &Values<'_>) -> bool {
 pub fn audit(session: &Session, before: &Sim, rows: &[AppliedRule], report: &mut Report) {
     for (position, row) in rows.iter().enumerate() {
         let name = describe(row);
-        report.reach(&name, || format!("{} [{}] {}", wording(row.rule), row.rule.source, row.values.join("; ")));
+        report.reach(&name, || format!("{} [{}] {}", rule_wording(row.rule), row.rule.source, row.values.join("; ")));
         let mut fault = |what: &str| report.fault(session, format!("{name}: {what}"), || list(rows));
         if rows[..position].iter().any(|earlier| describe(earlier) == name) {
             fault("listed twice");
@@ -296,7 +296,7 @@ pub fn audit(session: &Session, before: &Sim, rows: &[AppliedRule], report: &mut
 pub fn expected() -> impl Iterator<Item = String> {
     let rules = Family::ALL.into_iter().flat_map(Family::rulebook).flat_map(|(_, rules)| rules.iter());
     rules.copied().chain(Variant::ALL.iter().map(|variant| variant.rule())).flat_map(|rule| {
-        let is_condition = wording(rule).contains(" must ");
+        let is_condition = rule_wording(rule).contains(" must ");
         let signs = match is_condition {
             true if LISTED_ON_FAILURE.contains(&rule.id) => "✗",
             true => "✓✗",

@@ -5,9 +5,9 @@ use super::facts::{
 };
 use super::report::{Exemption, Report};
 use raftwerk::raft::{Encoder, Entry, Replica, RoleKind};
+use raftwerk::reports::wording;
 use raftwerk::session::Session;
 use raftwerk::sim::{Sim, TraceEventKind};
-use raftwerk::view::say;
 use serde_json::json;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -105,7 +105,7 @@ impl Event<'_> {
 
     fn discards_committed_entry(&self) -> bool {
         let number = numbers(&self.parts[1])[0] as u64;
-        let offset = number - say::language().words_of(self.after).number(0);
+        let offset = number - wording::language().words_of(self.after).number(0);
         named_nodes(&self.parts[0]) == [self.node].into()
             && offset < self.past.highest_commit
             && (log(self.after, self.node).end_offset()..log(self.before, self.node).end_offset()).contains(&offset)
@@ -190,10 +190,9 @@ impl Past {
     pub fn audit(&self, session: &Session, before: &Sim, report: &mut Report) {
         let (after, violation) = (session.sim(), session.sim().violations()[0]);
         let node = violation.replica.0 + 1;
-        super::disks::audit_violation(session, &say::violation(session, &violation).plain(&[]), report);
+        super::disks::audit_violation(session, &wording::violation(session, &violation).plain(&[]), report);
         let text = headline(session);
-        let (property_name, _) =
-            raftwerk::reports::wording::language().property(say::words(session), violation.property);
+        let (property_name, _) = wording::language().property(wording::words(session), violation.property);
         let text = text.strip_suffix(&format!(" That violates {property_name}.")).unwrap_or(&text);
         let text = text.replace("Epoch", "Term").replace("epoch", "term").replace("record", "entry");
         let text = text.replace("entrys", "entries").replace("a entry", "an entry");
@@ -213,8 +212,8 @@ impl Past {
             None => report.fault(session, format!("an unknown violation: {text}"), String::new),
         }
 
-        let terminology = say::words(session);
-        let details = raftwerk::reports::wording::phrases(session).violation(&violation).plain(&[]);
+        let terminology = wording::words(session);
+        let details = wording::phrases(session).violation(&violation).plain(&[]);
         let named = Template::new("{*}, (?:entry|record) {n}{*}")
             .read(&details)
             .map(|parts| numbers(&parts[1])[0] as u64 - terminology.number(0));

@@ -5,11 +5,10 @@
 use super::decisions::sentence;
 use super::report::Report;
 use raftwerk::explain::Question;
-use raftwerk::reports::{self, export, wording};
+use raftwerk::reports;
+use raftwerk::reports::{describe_last_event, export, last_notable_change, narration, wording};
 use raftwerk::session::Session;
 use raftwerk::sim::{Command, EventName, TraceEventKind};
-use raftwerk::view::narration::narration;
-use raftwerk::view::protocol::narration::describe_last_event;
 
 /// Changes, and the standard words that they make false.
 const FALSE_UNDER: &[(&[&str], &str)] = &[
@@ -51,7 +50,7 @@ pub fn audit_event(session: &Session, report: &mut Report) {
         }
     }
     let mut texts = vec![("Protocol", protocol), ("an event", wording::describe(session, trace, false).plain(&[]))];
-    if raftwerk::view::narration::last_notable_change(session).is_some_and(|it| it.0 == step) {
+    if last_notable_change(session).is_some_and(|it| it.0 == step) {
         texts.push(("Simple", narration(session, false).brief.plain(&[])));
     }
     for input in trace.inputs() {

@@ -6,11 +6,10 @@ use crate::common::new_run;
 use crate::properties::script::Script;
 use raftwerk::cause::Topic;
 use raftwerk::raft::{Family, ProtocolSettings, ReplicaId, StateMachineRequest};
-use raftwerk::reports::causes;
+use raftwerk::reports::{causes, narration};
 use raftwerk::scenario::Run;
 use raftwerk::session::Session;
 use raftwerk::sim::{Action, Command, Durations, LinkConditions, PPM, SyncMode};
-use raftwerk::view::narration::narration;
 
 const FOUR_CRASHES: &str =
     "1.AAEDAQQA3AsBuBcC9AMPAAAFAQIFBC0GAwYEwubqAcCaDMCaDMCaDAQAAQAAAgAAAwAABAAAAAAErII0qAi2AQDChvgHAYKJk_MKTIrAgQ";

@@ -58,7 +58,7 @@ fn without_the_backup_or_the_entry_the_node_stays_down_with_its_disk() {
     for family in Family::ALL {
         let mut session = elected(family, 0);
         commit(&mut session, 3);
-        session.act_all(&[Command::TakeSnapshot { replica: NODE }, crash(1)]).unwrap();
+        session.perform_all(&[Command::TakeSnapshot { replica: NODE }, crash(1)]).unwrap();
         let before = end(&session);
         let truncate = |offset: u64| {
             let action = Action::RestartTruncated { replica: NODE, offset: offset.try_into().unwrap() };

@@ -112,7 +112,7 @@ fn one_background_sync_covers_all_writes_that_waited_for_it() {
         let mut session = idle(Family::Classic);
         session.perform(set_durations(0, syncing(10_000, mode))).unwrap();
         let (start_us, end) = (session.playhead_us(), session.sim().committed_log().end_offset());
-        session.act_all(&[1, 2, 3, 4, 5].map(|value| write(0, value))).unwrap();
+        session.perform_all(&[1, 2, 3, 4, 5].map(|value| write(0, value))).unwrap();
         while session.sim().committed_log().end_offset() < end + 5 {
             session.step();
         }
@@ -208,7 +208,7 @@ fn a_stall_postpones_periodic_syncs() {
         wait(&mut session, 1_000_000);
         let end = session.sim().committed_log().end_offset();
         assert_eq!(session.sim().first_unsynced(ReplicaId(1), session.playhead_us()), (lost > 0).then_some(end - 1));
-        session.act_all(&[crash(1), restart(1)]).unwrap();
+        session.perform_all(&[crash(1), restart(1)]).unwrap();
         assert_eq!(session.sim().log(ReplicaId(1)).unwrap().end_offset(), end - lost);
     }
 }

@@ -4,10 +4,9 @@ use crate::seeds::seeds;
 use crate::slow_disks::{MODES, production, set_durations, settled, stall, syncing, write};
 use crate::unsynced::{commit, crash, lost_write, restart, wait};
 use raftwerk::raft::{Family, ReplicaId};
+use raftwerk::reports::{narration, wording};
 use raftwerk::session::Session;
 use raftwerk::sim::{Action, Command, Durations, Groups, MarkKind, Property, SyncMode};
-use raftwerk::view::narration::narration;
-use raftwerk::view::say;
 
 const SECOND_US: u32 = 1_000_000;
 
@@ -122,13 +121,13 @@ fn truncating_at_a_damaged_entry_loses_committed_entries_and_stopping_does_not()
     for (family, truncates) in Family::ALL.into_iter().flat_map(|family| [(family, true), (family, false)]) {
         let mut session = cluster(family, 5, 1);
         let offset = committed(&session).try_into().unwrap();
-        session.act_all(&[crash(3), crash(4)]).unwrap();
+        session.perform_all(&[crash(3), crash(4)]).unwrap();
         commit(&mut session, 3);
         let mut groups = Groups::default();
         [1, 2].into_iter().for_each(|node| groups.put(ReplicaId(node), 1));
-        session.act_all(&[crash(0), Command::Partition { groups }]).unwrap();
+        session.perform_all(&[crash(0), Command::Partition { groups }]).unwrap();
         wait_s(&mut session, 1);
-        session.act_all(&[restart(3), restart(4)]).unwrap();
+        session.perform_all(&[restart(3), restart(4)]).unwrap();
         if truncates {
             session.perform(Action::RestartTruncated { replica: ReplicaId(0), offset }).unwrap();
         }
@@ -138,7 +137,7 @@ fn truncating_at_a_damaged_entry_loses_committed_entries_and_stopping_does_not()
         if let Some(violation) = violation {
             let cause = "The disk of node 1 lost the end of a damaged log. This is outside Raft’s assumptions.";
             assert_why(&session, "damaged");
-            assert!(say::violation(&session, &violation).plain(&[]).ends_with(cause));
+            assert!(wording::violation(&session, &violation).plain(&[]).ends_with(cause));
         }
     }
 }

@@ -5,10 +5,10 @@ use crate::unsynced::{HOUR_US, crash, power_failure, wait};
 use raftwerk::experiment::{Design, Preset, Setting, Study};
 use raftwerk::hunt::{FoundRun, RandomSearch, SearchCriteria};
 use raftwerk::raft::{Family, ReplicaId};
+use raftwerk::reports::election_forecasts;
 use raftwerk::scenario::{InputError, Run};
 use raftwerk::session::Session;
 use raftwerk::sim::{Durations, SyncMode};
-use raftwerk::view::protocol::forecast::election_forecasts;
 
 #[test]
 fn the_scenario_in_the_manual_runs() {

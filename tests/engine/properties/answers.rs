@@ -2,13 +2,10 @@
 
 use crate::properties::script::{Script, id, kraft, open, open_link, raft};
 use raftwerk::explain::{Question, reason};
-use raftwerk::page::acts::Selected;
-use raftwerk::page::details::details;
 use raftwerk::raft::Replica;
 use raftwerk::reports::wording::{describe, phrases};
+use raftwerk::reports::{Logs, RunLogs, Selected, SlotState, details, fields, narration, wording};
 use raftwerk::session::{Condition, Demonstration, Search, Session};
-use raftwerk::view::narration::narration;
-use raftwerk::view::{CellState, inspect, log_table, say};
 use serde_json::{Value, json};
 
 /// No leader; the logs are `1 1 2 2 2 4`, `1 1 3`, `1 1 2 2`, `1 1` and `1 1 2 2 2`.
@@ -31,11 +28,11 @@ fn assert_has(text: &str, part: &str) {
 }
 
 fn answer(session: &Session, question: Question) -> String {
-    say::plain(session, &say::answer(session, question))
+    wording::plain(session, &wording::answer(session, question))
 }
 
 fn code(session: &Session, question: Question) -> Value {
-    json!(say::answer_code(session, question))
+    json!(wording::answer_code(session, question))
 }
 
 fn headline(session: &Session) -> String {
@@ -48,7 +45,7 @@ fn a_node_with_a_new_disk_is_an_observer() {
     session.reboot(3, true);
     session.run_ms(3_000);
     assert!(
-        inspect::replica(&session, session.sim(), id(3))
+        fields::replica(&session, session.sim(), id(3))
             .iter()
             .any(|row| row.name == "membership" && row.value == "observer")
     );
@@ -124,14 +121,14 @@ fn a_candidate_counts_by_its_own_voters() {
 fn figure_7_is_explained_by_the_last_term() {
     let session = open_link(FIGURE_7);
     let expected = "its last log term is 3, lower than on a, b, c, d, e";
-    assert_has(&say::plain(&session, &phrases(&session).reason(reason(session.sim(), id(7)))), expected);
+    assert_has(&wording::plain(&session, &phrases(&session).reason(reason(session.sim(), id(7)))), expected);
     assert_has(&answer(&session, Question::WhyNobodyElected), expected);
-    let nodes = say::who_can_win(&session);
+    let nodes = wording::who_can_win(&session);
     assert_eq!(
-        nodes.iter().filter(|it| it.can_win).map(|it| say::short_node_name(&session, it.id)).collect::<Vec<_>>(),
+        nodes.iter().filter(|it| it.can_win).map(|it| wording::short_node_name(&session, it.id)).collect::<Vec<_>>(),
         ["a", "c", "d"]
     );
-    assert_eq!(say::plain(&session, &nodes[1].says), "This node can win with the votes of a, b, e, f.");
+    assert_eq!(wording::plain(&session, &nodes[1].says), "This node can win with the votes of a, b, e, f.");
 }
 
 #[test]
@@ -139,7 +136,7 @@ fn the_selected_entry_is_described() {
     let session = open_link(DIVERGED_LOGS);
     let selected = |offset| details(&session, Selected::EntryOn(id(1), offset)).expect("an entry");
     assert_has(&selected(2).reason.plain(&[]), "Entry 3 from term 2 is stored on nodes 1, 3 and 5.");
-    assert_eq!(selected(2).tables[0].caption, say::language().on_nodes(3));
+    assert_eq!(selected(2).tables[0].caption, wording::language().on_nodes(3));
     assert_has(&selected(2).reason.plain(&[]), "node 2 can win an election without it");
     assert_has(&selected(1).reason.plain(&[]), "Every node that can currently win an election has the entry");
 }
@@ -149,10 +146,9 @@ fn figure_8_is_about_index_2_and_both_entries_can_survive() {
     let mut session = open_link(FIGURE_8C);
     // The last move is a new write, which then has the headline.
     session.seek(session.position() - 1);
-    let table = log_table(session.sim(), Some(0), 3);
-    let cell = |row: usize| table.rows[row].cells[1].clone().expect("an entry");
-    assert_eq!(cell(4).state, CellState::Differs);
-    assert_has(&headline(&session).replace(' ', ""), &cell(0).label.replace(' ', ""));
+    let logs = RunLogs::new(&session);
+    assert_eq!(logs.slot(4, 1).state, SlotState::Conflicting);
+    assert_has(&headline(&session).replace(' ', ""), &logs.command(0, 1, /* is_full */ true).replace(' ', ""));
     assert_has(&headline(&session), "is on a majority, but is not committed.");
 }
 
@@ -200,7 +196,7 @@ fn pre_votes_and_a_fetch_to_oneself_are_named() {
             text.extend([
                 headline(&session),
                 narration(&session, false).brief.plain(&[]),
-                say::plain(&session, &describe(&session, session.last_trace(), false)),
+                wording::plain(&session, &describe(&session, session.last_trace(), false)),
             ]);
         }
         let (pre_vote, vote) = text.split_once("won the pre-vote").expect("a pre-vote is won");

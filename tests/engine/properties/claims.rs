@@ -3,14 +3,14 @@
 use crate::properties::random::{Random, try_apply};
 use crate::seeds::{is_quick, seeds};
 use raftwerk::explain::{
-    Headline, Question, QuestionAnswer, ask, commit_status, headline, holders, prospect, reach, reason,
+    Headline, Question, QuestionAnswer, ask, commit_status, headline, holders, is_superseded, prospect, reach, reason,
 };
 use raftwerk::hunt::RandomRun;
 use raftwerk::raft::{Entry, Family, Log, Replica, ReplicaId, ReplicaSet, RoleKind, Traffic, Verdict, Voters};
+use raftwerk::reports::{Logs, RunLogs, SlotState, wording};
 use raftwerk::session::{Condition, Session};
 use raftwerk::sim::{Command, EventName, LinkConditions, Sim, TraceEventKind};
 use raftwerk::text::TONGUES;
-use raftwerk::view::{CellState, log_table, say};
 use serde_json::{Value, json};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -41,13 +41,17 @@ fn log(sim: &Sim, id: ReplicaId) -> &Log {
 
 /// Visits states of a random run with faults, and returns the run.
 fn visit_states(seed: u64, mut visit: impl FnMut(&Sim, &str)) -> RandomRun {
+    visit_moments(seed, |run, context| visit(run.sim(), context))
+}
+
+fn visit_moments(seed: u64, mut visit: impl FnMut(&RandomRun, &str)) -> RandomRun {
     let mut random = Random::new(seed);
     let mut run = RandomRun::starting_from(random.cluster(seed));
     for _ in 0..25 {
         run.advance(random.below(120).into());
         // Timers that expire at this very instant would compete with a forced election.
         while run.sim().next_due_us() == run.sim().now_us() && run.step() {}
-        visit(run.sim(), &format!("seed {seed}, event {}", run.events()));
+        visit(&run, &format!("seed {seed}, event {}", run.events()));
     }
     run
 }
@@ -231,23 +235,23 @@ fn log_marks_and_entry_answers_agree_with_the_current_and_later_logs() {
     let mut coverage = Coverage::default();
     for seed in seeds(60) {
         let mut doomed = Vec::new();
-        let run = visit_states(seed, |sim, context| {
+        let run = visit_moments(seed, |run, context| {
+            let session = Session::from_run(run.run()).expect("a valid run");
+            let (sim, logs) = (session.sim(), RunLogs::new(&session));
             coverage.count("snapshot", sim.ids().any(|id| log(sim, id).start().end_offset > 0));
-            let table = log_table(sim, Some(sim.committed_log().end_offset().saturating_sub(3)), 6);
-            for row in &table.rows {
-                for (offset, cell) in
-                    (table.first..).zip(&row.cells).filter_map(|(offset, it)| Some((offset, it.as_ref()?)))
-                {
-                    let entry = log(sim, row.id).get(offset).expect("the cell's entry");
+            let first_offset = sim.committed_log().end_offset().saturating_sub(3).min(logs.end().saturating_sub(6));
+            for id in sim.ids() {
+                for offset in first_offset..first_offset + 6 {
+                    let Some(entry) = log(sim, id).get(offset) else { continue };
                     let claim = check_entry(sim, offset, entry, context);
                     coverage.count(variant(&json!(claim)), true);
-                    coverage.count(&format!("{:?}", cell.state), true);
-                    match cell.state {
-                        CellState::WillGo => doomed.push((offset, entry.epoch)),
-                        CellState::Committed | CellState::Applied => {
-                            assert!(matches!(claim, QuestionAnswer::IsCommitted { .. }), "{context}");
-                        }
-                        CellState::Differs | CellState::Uncommitted => {}
+                    let state = logs.slot(id.index(), offset).state;
+                    coverage.count(&format!("{state:?}"), true);
+                    if state == SlotState::Committed {
+                        assert!(matches!(claim, QuestionAnswer::IsCommitted { .. }), "{context}");
+                    } else if state == SlotState::Superseded || is_superseded(sim, offset, entry) {
+                        coverage.count("doomed", true);
+                        doomed.push((offset, entry.epoch));
                     }
                 }
             }
@@ -256,7 +260,7 @@ fn log_marks_and_entry_answers_agree_with_the_current_and_later_logs() {
             assert_ne!(run.sim().ever_committed(offset).map(|it| it.epoch), Some(term), "seed {seed}, offset {offset}");
         }
     }
-    coverage.require("snapshot WillGo Differs is_committed no_leader not_in_the_leaders_log too_few_have_it");
+    coverage.require("snapshot doomed Conflicting is_committed no_leader not_in_the_leaders_log too_few_have_it");
 }
 
 #[test]
@@ -298,7 +302,7 @@ fn headlines_and_conditions_agree_with_elections() {
             coverage.count("no_majority", true);
             assert!(!sim.ids().any(|id| wins_later(sim, id)), "seed {seed}");
         }
-        for node in say::who_can_win(&session) {
+        for node in wording::who_can_win(&session) {
             // The condition holds for every leader, whereas the forecast excludes one that will be deposed.
             let leads = ask(sim, session.playhead_us(), [], Question::WhyNotElected { replica: node.id })
                 == QuestionAnswer::Leads;

@@ -5,8 +5,8 @@ use crate::properties::tables::{cluster, disturb, start, table};
 use crate::seeds::{is_quick, seeds};
 use raftwerk::explain::entry_on;
 use raftwerk::raft::{Family, RoleKind};
+use raftwerk::reports::{Outlook, election_forecasts, entry_forecasts, outlooks};
 use raftwerk::session::{Demonstration, Session};
-use raftwerk::view::protocol::forecast::{Outlook, election_forecasts, entry_forecasts, outlooks};
 
 fn verdicts(logs: &str) -> Vec<String> {
     entry_forecasts(&start(&table(logs))).into_iter().map(|it| it.subject).collect()

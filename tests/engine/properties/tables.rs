@@ -3,13 +3,12 @@
 use crate::properties::random::Random;
 use crate::seeds::seeds;
 use raftwerk::raft::{Family, ProtocolSettings, Replica, ReplicaId, Verdict};
+use raftwerk::reports::{finding, narration};
 use raftwerk::scenario::Run;
 use raftwerk::session::Session;
-use raftwerk::setup::paste::{self, Answer, Meaning, Scope};
-use raftwerk::setup::{Cell, Column, Role, Table, evaluate};
+use raftwerk::setup::paste::{Answer, Meaning, Scope};
+use raftwerk::setup::{Cell, Column, Role, Table, evaluate, paste};
 use raftwerk::sim::{Command, Groups, TraceEventKind};
-use raftwerk::view::findings::finding;
-use raftwerk::view::narration::narration;
 
 pub fn table(logs: &str) -> Table {
     let mut table = Table::empty(&Run::newcomer());
@@ -34,7 +33,7 @@ pub fn disturb(session: &mut Session, random: &mut Random) {
     let mut groups = Groups::default();
     ids.iter().for_each(|&id| groups.put(id, random.pick(&[0, 0, 1])));
     let append = Command::Append { replica: leader, key: 0, value: session.position(), count: 1 };
-    let _ = session.act_all(&match random.below(8) {
+    let _ = session.perform_all(&match random.below(8) {
         0 | 1 => vec![Command::Partition { groups }, append],
         2 => vec![
             append,
@@ -178,9 +177,7 @@ fn arbitrary_tables_give_a_finding_or_a_run() {
         if let Some(run) = outcome.run {
             let mut session = Session::from_run(run).unwrap();
             assert_eq!(session.difference(), None);
-            assert!(
-                raftwerk::view::protocol::forecast::entry_forecasts(&session).iter().all(|it| !it.reason.is_empty())
-            );
+            assert!(raftwerk::reports::entry_forecasts(&session).iter().all(|it| !it.reason.is_empty()));
             session.seek(100);
         }
     }

@@ -110,7 +110,9 @@ fn wanted() -> Vec<(String, Run)> {
     let mut planned = Session::from_run(Run::default()).expect("it opens");
     for (at_us, replica) in [(500_000, 1), (1_500_000, 2), (90_000_000, 3)] {
         planned
-            .plan(Plan { at_us, command: Command::Crash { replica: ReplicaId(replica), keep_unflushed: true } })
+            .schedule(
+                Plan { at_us, command: Command::Crash { replica: ReplicaId(replica), keep_unflushed: true } }.into(),
+            )
             .expect("it waits");
     }
     planned.seek(120);
@@ -130,7 +132,7 @@ fn wanted() -> Vec<(String, Run)> {
     let is_follower = |&id: &ReplicaId| id != leader && repaired.sim().replica(id).is_some();
     let replica = repaired.sim().ids().find(is_follower).expect("a running follower");
     let wipe = [Command::Crash { replica, keep_unflushed: false }, Command::Restart { replica, is_wiped: true }];
-    repaired.act_all(&wipe).expect("it is running");
+    repaired.perform_all(&wipe).expect("it is running");
     repaired.seek(repaired.position() + 100);
     all.push(("wiped-and-repaired".into(), repaired.run()));
     let variants = raftwerk::raft::Variant::ALL.iter().map(|it| (it.name(), json!({ "variants": [it.name()] })));
@@ -162,7 +164,7 @@ fn wanted() -> Vec<(String, Run)> {
         edit(0, StateEdit::Leader),
         edit(0, StateEdit::Progress { follower: ReplicaId(2), next_index: 3, match_index: 1 }),
     ];
-    edited.act_all(&setup).unwrap();
+    edited.perform_all(&setup).unwrap();
     all.push(("edited-state".into(), played(edited.run()).run()));
     // Behaviour 4 has more state: a leader that tracks two disks of one node, and a sole voter's check-quorum deadline.
     for (name, kraft) in [

@@ -1,11 +1,8 @@
 //! Small logs in the forms that people and systems produce. Most contain one true fault.
 
 use crate::trace::files::{case, fault_lines, import, leaders, path, table, text, try_import};
-use raftwerk::page::log_import::Imported;
-use raftwerk::page::traced::EXAMPLE;
+use raftwerk::reports::logs::{EXAMPLE, Imported, narration, plain, report, scene};
 use raftwerk::trace::{FileProblem, Import, Importer, Limit, ReadError, Replay};
-use raftwerk::view::log_report::report;
-use raftwerk::view::traced::{narration, plain, scene};
 use serde_json::{Map, Value, json};
 use std::io::Write;
 
@@ -336,6 +333,6 @@ fn the_timeline_does_not_grow_with_the_number_of_elections() {
         format!("{{\"node\":1,\"role\":\"{}\",\"term\":{}}}\n", ["candidate", "leader"][term % 2], term / 2)
     };
     let timeline =
-        raftwerk::view::traced::leadership_timeline(&at_end(text((2..20_000).map(line).collect::<String>())));
+        raftwerk::reports::logs::leadership_timeline(&at_end(text((2..20_000).map(line).collect::<String>())));
     assert!((100..=1_000).contains(&(timeline.campaigns.len() + timeline.reigns.len())));
 }

@@ -3,13 +3,11 @@
 use crate::seeds::seeds;
 use crate::trace::files::{Files, cluster, fault_lines, import, path, table, text, try_import};
 use crate::trace::student::Cluster;
-use raftwerk::page::time::TimeMsg;
-use raftwerk::page::traced::ImportedLogs;
 use raftwerk::raft::{ReplicaId, RoleKind};
+use raftwerk::reports::TimeMsg;
+use raftwerk::reports::logs::{ImportedLogs, leadership_timeline, narration, plain, report, scene};
 use raftwerk::sim::{Stream, scale};
 use raftwerk::trace::{Coverage, Replay, judge};
-use raftwerk::view::log_report::report;
-use raftwerk::view::traced::{leadership_timeline, narration, plain, scene};
 use regex::{Captures, Regex};
 
 const CLUSTERS: [&str; 6] = ["etcd-json", "etcd-text", "consul", "etcd-3.1", "etcd-3.3", "etcd-3.4"];

@@ -3,8 +3,8 @@
 use crate::seeds::sample;
 use crate::trace::files::{case, cluster, fault_lines, import, text, try_import};
 use crate::trace::hashicorp;
+use raftwerk::reports::logs::{report, summary};
 use raftwerk::trace::Import;
-use raftwerk::view::log_report::{report, summary};
 use regex::Regex;
 use serde_json::{Value, json};
 
@@ -103,7 +103,7 @@ fn outcome(import: &Import) -> Vec<String> {
     let sections = report(import);
     let rows = sections.iter().flat_map(|section| {
         let leader = |name: &String| section.nodes.iter().position(|node| node == name);
-        let row = move |row: &raftwerk::view::log_report::ElectionRow| {
+        let row = move |row: &raftwerk::reports::ElectionRow| {
             format!(
                 "{:?} {} {:?} of {}",
                 row.term,

@@ -4,8 +4,9 @@ use crate::seeds::seeds;
 use crate::trace::files::try_import;
 use crate::trace::recording::{Ids, Recording, number};
 use raftwerk::raft::ReplicaId;
+use raftwerk::reports::SectionReport;
+use raftwerk::reports::logs::report;
 use raftwerk::sim::{Stream, scale};
-use raftwerk::view::log_report::{SectionReport, report};
 use regex::Regex;
 
 const FIELDS: [&str; 14] = [

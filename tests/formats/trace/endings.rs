@@ -4,7 +4,8 @@ use crate::seeds::seeds;
 use crate::trace::files::{path, text};
 use crate::trace::recording::{Ids, Recording, join, number};
 use crate::trace::script::{Fate, OK, REJECTED, Script};
-use raftwerk::view::log_report::{SectionReport, report};
+use raftwerk::reports::SectionReport;
+use raftwerk::reports::logs::report;
 use serde_json::Value;
 
 fn file(name: &str) -> String {

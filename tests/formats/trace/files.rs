@@ -1,7 +1,7 @@
 //! Loads and imports the logs in `data`.
 
+use raftwerk::reports::logs::report;
 use raftwerk::trace::{Import, Importer, ReadError};
-use raftwerk::view::log_report::report;
 use std::fs;
 use std::path::{Path, PathBuf};
 

@@ -24,9 +24,9 @@ mod test_output;
 
 use crate::seeds::{is_quick, seeds};
 use raftwerk::raft::ReplicaId;
+use raftwerk::reports::logs::{narration, plain, scene};
 use raftwerk::sim::{Stream, scale};
 use raftwerk::trace::{Fault, FaultKind, Replay, judge, read};
-use raftwerk::view::traced::{narration, plain, scene};
 use serde_json::Value;
 use student::{Cluster, Mistake};
 

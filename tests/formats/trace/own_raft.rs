@@ -1,10 +1,9 @@
 //! Traces of course solutions, recorded and printed, and the mistakes that people make in their print statements.
 
 use crate::trace::files::{import, path, text};
+use raftwerk::reports::SectionReport;
+use raftwerk::reports::logs::{report, scene, state_table};
 use raftwerk::trace::Replay;
-use raftwerk::view::log_panels::state_table;
-use raftwerk::view::log_report::{SectionReport, report};
-use raftwerk::view::traced::scene;
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
 

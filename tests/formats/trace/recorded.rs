@@ -3,9 +3,9 @@
 use crate::seeds::{is_quick, seeds};
 use crate::trace::files::text;
 use crate::trace::recording::{Recording, join};
-use raftwerk::page::traced::ImportedLogs;
 use raftwerk::raft::{Impact, Variant};
-use raftwerk::view::log_report::{ElectionRow, SectionReport, report};
+use raftwerk::reports::logs::{ImportedLogs, report};
+use raftwerk::reports::{ElectionRow, SectionReport};
 use std::collections::{BTreeMap, BTreeSet};
 
 const STEPS: u32 = 1_500;

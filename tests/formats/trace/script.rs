@@ -1,7 +1,8 @@
 //! Writes short recordings of three nodes, call by call.
 
 use crate::trace::files::text;
-use raftwerk::view::log_report::{SectionReport, report};
+use raftwerk::reports::SectionReport;
+use raftwerk::reports::logs::report;
 
 /// A request: its type, its id, the caller and the callee, and its term.
 #[derive(Clone, Copy)]

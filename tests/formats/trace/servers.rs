@@ -1,10 +1,8 @@
 //! Each hashicorp/raft server is one node, whatever addresses it has, and has the same name everywhere.
 
 use crate::trace::files::{case, cluster, fault_lines, import, leaders, text};
+use raftwerk::reports::logs::{narration, plain, report, sequence, state_table};
 use raftwerk::trace::Replay;
-use raftwerk::view::log_panels::{sequence, state_table};
-use raftwerk::view::log_report::report;
-use raftwerk::view::traced::{narration, plain};
 
 /// Expands lines of the form `prefix minute statement argument...`. Address 1 is `10.0.0.1:8300`, and ID 1 is `s1`.
 pub fn log(lines: &[&str]) -> String {

@@ -212,11 +212,12 @@ impl Session {
     ///
     /// # Errors
     /// [`ActError`] if one of them is impossible. The session is then unchanged.
-    pub fn perform_all(&mut self, actions: &[Action]) -> Result<(), ActError> {
+    pub fn perform_all(&mut self, actions: &[impl Into<Action> + Copy]) -> Result<(), ActError> {
         let Some((&first_action, later_actions)) = actions.split_first() else { return Ok(()) };
         self.transaction(|session| {
-            session.perform(first_action)?;
+            session.perform(first_action.into())?;
             for &action in later_actions {
+                let action = action.into();
                 validate_action("command", &action, session.sim().capacity())?;
                 let sim_before = Arc::new(session.sim().clone());
                 session.perform_without_undo(action)?;
@@ -224,7 +225,7 @@ impl Session {
             }
             // The first action has created the undo entry, but the last one describes it.
             if let (Some(undo_state), Some(&last_action)) = (session.undo_stack.last_mut(), later_actions.last()) {
-                undo_state.edit = Edit::from_action(last_action, Edit::Act);
+                undo_state.edit = Edit::from_action(last_action.into(), Edit::Act);
             }
             Ok(())
         })

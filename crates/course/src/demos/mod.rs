@@ -6,11 +6,11 @@ pub mod raft;
 
 use crate::plain::uncompressed_link;
 use crate::play::Play;
-use raftwerk::page::settings::protected_property;
 use raftwerk::raft::{Impact, ProtocolSettings, Variant};
+use raftwerk::reports::protected_property;
+use raftwerk::reports::wording::language;
 use raftwerk::scenario::Run;
 use raftwerk::session::Session;
-use raftwerk::view::say::language;
 use std::collections::BTreeMap;
 
 /// The path and content of each protocol's demo file, and of the counterexamples to the unsafe variants.

@@ -7,7 +7,7 @@
 
 use crate::script::{Script, Timeouts, claim, initial_state};
 use raftwerk::lesson::walkthrough::Step;
-use raftwerk::view::say::who_can_win;
+use raftwerk::reports::wording::who_can_win;
 
 fn with_node_names(script: &Script, names: &[&str]) -> Script {
     let mut run = script.session.base().clone();

@@ -1,23 +1,35 @@
 //! The environment of the page in tests. Clones share their content, as the tabs of a browser do.
 
 use super::environment::{PageEnvironment, Slot};
+use crate::lesson::LessonStart;
 use std::cell::RefCell;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-type Items = Rc<RefCell<BTreeMap<String, String>>>;
+/// The `localStorage` that the tabs of one browser share.
+pub type Origin = Rc<RefCell<BTreeMap<String, String>>>;
 
 #[derive(Clone, Default)]
 pub struct Storage {
     /// Stand-ins for the browser's `localStorage` and `sessionStorage`.
-    pub local: Items,
-    pub session: Items,
+    pub local: Origin,
+    pub session: Rc<RefCell<BTreeMap<String, String>>>,
     /// The last task that was sent to the web worker.
     pub worker_task: Rc<RefCell<String>>,
     /// The answers that were sent to the embedding page.
     pub host_answers: Vec<String>,
     /// Makes writes to `local` fail, as when the quota is used up.
     pub is_full: bool,
+    /// One bit for each coming write to `local`, repeating. A set bit makes it fail.
+    pub failures: u8,
+    /// The longest value that `session` accepts.
+    pub tab_item_max: Option<usize>,
+    pub date_ms: Option<f64>,
+    pub fragment: String,
+    pub lesson: Option<(String, LessonStart)>,
+    /// The user's answer to a confirmation, and how many there have been.
+    pub consents: bool,
+    pub confirmations: usize,
 }
 
 impl PageEnvironment for Storage {
@@ -35,7 +47,8 @@ impl PageEnvironment for Storage {
     }
 
     fn set_item(&mut self, key: &str, value: Option<&str>) -> bool {
-        if self.is_full && value.is_some() {
+        self.failures = self.failures.rotate_left(1);
+        if self.failures & 1 == 1 || self.is_full && value.is_some() {
             return false;
         }
         self.local.borrow_mut().remove(key);
@@ -48,7 +61,30 @@ impl PageEnvironment for Storage {
     }
 
     fn set_tab_item(&mut self, key: &str, value: &str) {
-        self.session.borrow_mut().insert(key.into(), value.into());
+        if self.tab_item_max.is_none_or(|max| value.len() <= max) {
+            self.session.borrow_mut().insert(key.into(), value.into());
+        }
+    }
+
+    fn date_ms(&self) -> Option<f64> {
+        self.date_ms
+    }
+
+    fn fragment(&self) -> String {
+        self.fragment.clone()
+    }
+
+    fn confirm(&mut self, _: &str) -> bool {
+        self.confirmations += 1;
+        self.consents
+    }
+
+    fn has_parameter(&self, name: &str) -> bool {
+        ["lesson", "chapter"].contains(&name) && self.lesson.is_some()
+    }
+
+    fn set_lesson_address(&mut self, lesson: Option<(&str, LessonStart)>) {
+        self.lesson = lesson.map(|(name, start)| (name.into(), start));
     }
 
     /// Records the task instead of sending it to the web worker.
@@ -60,7 +96,9 @@ impl PageEnvironment for Storage {
         self.host_answers.push(answer.into());
     }
 
-    fn clear_address(&mut self) {}
+    fn clear_address(&mut self) {
+        (self.fragment, self.lesson) = (String::new(), None);
+    }
 
     /// Tests have no crash screen to hand the run to.
     fn hand_over(&mut self, _: &str) {}

@@ -1,9 +1,9 @@
 //! Small logs, each with one kind of outage.
 
 use crate::trace::files::{fault_lines, import, path, table, text};
+use raftwerk::reports::ElectionRow;
+use raftwerk::reports::logs::{leadership_timeline, report};
 use raftwerk::trace::{Import, Replay};
-use raftwerk::view::log_report::{ElectionRow, report};
-use raftwerk::view::traced::leadership_timeline;
 use serde_json::{Map, Value, json};
 
 fn log(name: &str) -> String {

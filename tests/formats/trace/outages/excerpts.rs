@@ -2,8 +2,9 @@
 
 use super::causes::{nomad, rows};
 use crate::trace::files::{cluster, fault_lines, import, table, text};
+use raftwerk::reports::SectionReport;
+use raftwerk::reports::logs::report;
 use raftwerk::trace::{elections, read};
-use raftwerk::view::log_report::{SectionReport, report};
 
 const START: &str = "nomad.raft: initial configuration: index=9 servers=[]";
 const QUORUM_LOST: &str = "nomad.raft: failed to contact quorum of nodes, stepping down";

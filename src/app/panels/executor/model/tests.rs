@@ -136,7 +136,7 @@ fn the_past_rows_survive_a_cancellation_its_undo_and_a_link() {
         let TaskList { past, waiting, .. } = list(&session, node);
         assert_eq!(list(&Session::from_run(session.run()).unwrap(), node).past, past, "press {press}");
         let number = waiting.last().unwrap().number.try_into().unwrap();
-        session.perform_all(&[Command::Cancel { replica: node, number }.into()]).unwrap();
+        session.perform_all(&[Command::Cancel { replica: node, number }]).unwrap();
         assert!(list(&session, node).past.contains(past.last().unwrap()), "press {press}");
         session.undo();
         assert_eq!(list(&session, node).past, past, "press {press}");

@@ -8,6 +8,7 @@ mod corrections;
 mod course;
 mod elections;
 mod executor;
+mod extensions;
 mod failed_downloads;
 mod faulty_runs;
 mod figures;
@@ -22,7 +23,10 @@ mod links;
 mod live_questions;
 mod named_messages;
 mod own_addresses;
+mod page;
 mod path;
+mod practice;
+mod protocol_view;
 mod questions;
 mod releases;
 mod reloads;
@@ -32,6 +36,7 @@ mod routes;
 mod sandbox;
 mod shared_screens;
 mod skips;
+mod storage;
 mod story;
 mod story_attacks;
 mod tab;
@@ -39,11 +44,12 @@ mod toolbar;
 mod tour;
 mod verdicts;
 mod viewpoint;
+mod views;
+mod visit;
 mod visits;
 mod why;
+
 use super::message::PageMsg;
-use super::page::Page;
-use super::worker::work::run_task;
 use crate::app::common::model::test_storage::Storage;
 use crate::app::panels::documents::model::history::Direction;
 use crate::app::places::check_logs::model::state::{EXAMPLE, TraceMsg};
@@ -56,30 +62,9 @@ use crate::raft::ReplicaId;
 use crate::sim::Command;
 use crate::text::Notice;
 
-pub(crate) struct Visit {
-    pub page: Page,
-    pub browser: Storage,
-}
+pub(crate) use visit::Visit;
 
 impl Visit {
-    pub fn new(fragment: &str) -> Self {
-        let mut browser = Storage::default();
-        Self { page: Page::new(fragment, &mut browser), browser }
-    }
-
-    pub fn send(&mut self, msg: impl Into<PageMsg>) -> Redraw {
-        self.page.handle(msg.into(), 0, &mut self.browser)
-    }
-
-    /// Does the worker's task, and delivers its reports.
-    fn run_worker(&mut self) {
-        let task = serde_json::from_str(&self.browser.worker_task.borrow()).unwrap();
-        run_task(&task, &mut |report| {
-            self.send(PageMsg::WorkerReport(serde_json::to_string(&report).unwrap(), 0.0));
-        })
-        .unwrap();
-    }
-
     fn start_experiment(&mut self) {
         self.send(PageMsg::WhatIf(WhatIfMsg::Show(Tab::Experiment)));
         self.send(PageMsg::WhatIf(WhatIfMsg::Edit(ExperimentForm {

@@ -11,10 +11,6 @@ use crate::scenario::Run;
 use crate::session::{Condition, Session};
 
 impl Visit {
-    fn session(&self) -> &Session {
-        self.page.session().unwrap()
-    }
-
     fn press(&mut self, all: &[ToolbarMsg]) {
         for &msg in all {
             self.send(Effect::Toolbar(msg));

@@ -1,0 +1,61 @@
+use crate::app::common::view::replay::Transition;
+use crate::app::panels::executor::view::other_mode::Mirror;
+use crate::app::panels::executor::view::queues::{Executors, Task};
+use crate::app::shell::model::tests::protocol_view::runs::{cluster, random_schedules, time_out};
+use crate::raft::{ExecutorMode, Family};
+use crate::scenario::Run;
+use crate::session::Session;
+use crate::sim::{Command, EventName};
+
+#[test]
+fn a_message_passes_through_the_queue_task_by_task() {
+    let mut session = cluster(Family::PAPER, 2);
+    time_out(&mut session, 1);
+    let mut step = || {
+        session.step_task();
+        let before = Transition::last(&session).unwrap().before;
+        let queues =
+            Executors::new(&session, session.sim(), Some(&before), session.last_step()).nodes.remove(1).2.unwrap();
+        let names = |tasks: Vec<Task>| tasks.into_iter().map(|task| task.name).collect::<Vec<_>>().join(", ");
+        [queues.ran, queues.ready, queues.scheduled, queues.cancelled].map(names)
+    };
+    assert_eq!(step(), ["poll-state", "inbound-message from 1", "election timeout", ""]);
+    assert_eq!(
+        step(),
+        ["poll-state, inbound-message from 1", "poll-state, poll-listeners", "election timeout", "election timeout"]
+    );
+}
+
+#[test]
+fn the_comparison_counts_the_tasks_of_a_real_run_in_the_other_mode() {
+    for family in Family::ALL {
+        let mut session = cluster(family, 3);
+        let mut run = Run::of(family).resized(3);
+        run.client.form = ExecutorMode::OnePoll;
+        let (mut other, mut mirror) = (Session::from_run(run).unwrap(), Mirror::new(&session));
+        for _ in 0..300 {
+            session.step();
+            let comparison = mirror.compare(&session).unwrap();
+            if session.next_due_us() > session.playhead_us() {
+                while other.next_due_us() <= session.playhead_us() {
+                    other.step();
+                }
+                assert_eq!(comparison.executors.count(), Executors::new(&other, other.sim(), None, &[]).count());
+            }
+        }
+    }
+}
+
+#[test]
+fn both_modes_reach_the_same_state_under_manual_schedules() {
+    let mut mirror = None;
+    random_schedules(|session, context| {
+        let comparison = mirror.get_or_insert_with(|| Mirror::new(session)).compare(session).unwrap();
+        assert_ne!(comparison.executors.form, session.base().client.form, "{context}");
+        let reorders_tasks = session
+            .actions()
+            .iter()
+            .any(|it| matches!(it.command.as_command(), Some(Command::RunNow { event: EventName::Task { .. } })));
+        assert!(reorders_tasks || !comparison.has_diverged, "{context}");
+    });
+}

@@ -1,0 +1,103 @@
+//! Data stored by other versions.
+
+use crate::app::common::model::preferences::{ChoicesMsg, SystemOverride};
+use crate::app::common::model::test_storage::Origin;
+use crate::app::shell::model::message::PageMsg;
+use crate::app::shell::model::tests::Visit;
+use crate::app::stage::run::model::effect::Effect;
+use crate::app::stage::saved_runs::model::current::RunsMsg;
+use crate::app::stage::saved_runs::model::store;
+use crate::scenario::Run;
+use crate::session::Session;
+use crate::text::Notice;
+use std::cell::RefCell;
+
+fn storage(items: &[(&str, &str)]) -> Origin {
+    Origin::new(RefCell::new(items.iter().map(|&(key, value)| (key.into(), value.into())).collect()))
+}
+
+/// The `localStorage` of version 1.0 after editing four scenarios and selecting the dark theme.
+pub fn release_storage() -> Origin {
+    let json = include_str!("../../../../../../tests/golden/storage-1.0.json").replace("raftwerk.", "");
+    Origin::new(RefCell::new(serde_json::from_str(&json).unwrap()))
+}
+
+#[test]
+fn version_1_0_runs_open_unchanged_and_can_be_deleted() {
+    let origin = release_storage();
+    let links = format!("{}\n{}", origin.borrow()["run.1"], origin.borrow()["earlier.1"]);
+    let mut tab = Visit::with(&origin);
+    assert_eq!(tab.page.choices.is_dark, SystemOverride::Yes);
+    assert_eq!(Some(&*tab.session().run().to_link()), links.lines().next());
+    tab.start_run("new");
+    let old = tab.saved().split_off(1);
+    for (run, fragment) in old.iter().zip(links.lines()) {
+        tab.open_saved(&run.id);
+        assert_eq!(tab.session().run().to_link(), fragment);
+        tab.toggle(0);
+    }
+    assert_eq!(tab.saved().len(), 5);
+    tab.start_run("new");
+    for run in old {
+        tab.send(Effect::Runs(RunsMsg::DeleteSaved(run.id)));
+    }
+    assert_eq!(tab.titles(), ["new"]);
+}
+
+#[test]
+fn a_run_saved_by_an_old_tab_is_not_overwritten() {
+    let origin = Origin::default();
+    let mut tab = Visit::with(&origin);
+    tab.start_run("new");
+    let mut old = Run::newcomer();
+    old.title = "old".into();
+    origin.borrow_mut().insert("run.1".into(), old.to_link());
+    tab.toggle(0);
+    assert_eq!(tab.titles(), ["new", "old"]);
+}
+
+#[test]
+fn unreadable_entries_are_kept_and_can_be_downloaded() {
+    let items = [("run.1", "9.unknown"), ("earlier.1", "1.truncated"), ("run.2.x", "{\"future\":1}")];
+    let mut tab = Visit::with(&storage(&items));
+    assert_eq!(tab.page.notice, Some(Notice::LostRun));
+    for number in 0..12 {
+        tab.start_run(&number.to_string());
+    }
+    let files: Vec<_> = tab.saved().iter().filter_map(|run| store::export(&run.id, &tab.browser)).collect();
+    assert_eq!(files.len(), 15);
+    for (_, text) in items {
+        assert!(files.iter().any(|file| file.contains(text)), "{text}");
+    }
+}
+
+#[test]
+fn preview_preferences_apply_until_they_are_changed() {
+    let mut tab = Visit::with(&storage(&[("page.0", "2 1 0 3 1 16")]));
+    let choices = tab.page.choices;
+    assert_eq!((choices.is_dark, choices.is_still, choices.is_close), (SystemOverride::Yes, SystemOverride::No, true));
+    assert!(tab.page.look.hidden.has(4) && !tab.page.look.hidden.has(0));
+    tab.send(PageMsg::Choices(ChoicesMsg::NextTheme));
+    tab.reload();
+    assert_eq!((tab.page.choices.is_dark, tab.page.choices.is_still), (SystemOverride::No, SystemOverride::No));
+}
+
+#[test]
+fn preview_runs_open_and_are_saved_again() {
+    let golden =
+        include_str!("../../../../../../tests/golden/preview/links.txt").lines().filter(|line| !line.starts_with('#'));
+    for fragment in golden.filter_map(|line| line.split(' ').nth(1)) {
+        let original = Run::from_link(fragment).unwrap().unwrap();
+        let mut tab = Visit::with(&storage(&[("run.1", fragment)]));
+        tab.settle();
+        assert_eq!(tab.session().run(), Session::from_run(original.clone()).unwrap().run());
+        let differs = tab.session().difference().is_some();
+        assert_eq!(tab.page.notice.is_some(), differs);
+
+        tab.send(Effect::Rename("edited".into()));
+        let edited = tab.branches();
+        tab.reload();
+        assert_eq!((tab.branches(), &tab.page.notice), (edited, &None));
+        assert_eq!(tab.saved().into_iter().filter_map(|run| run.run).any(|run| run == original), differs);
+    }
+}

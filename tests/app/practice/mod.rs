@@ -1,7 +1,0 @@
-//! Practice problems. `RAFTWERK_SEEDS=1000` tests that many seeds of each kind.
-
-mod figure_2;
-mod golden;
-mod page;
-mod problems;
-mod review;

@@ -1,6 +1,5 @@
 #![doc = include_str!("crate.md")]
 
-pub use compat::paths::{page, view};
 #[doc(hidden)]
 pub use raftwerk_core::{cause, decision, milestone, moves, outcome, practice, requests, setup};
 pub use raftwerk_core::{experiment, explain, hunt, lesson, scenario, session};
@@ -15,11 +14,8 @@ struct ExecutorManual;
 #[doc = include_str!("../docs/tutorials/tasks.md")]
 struct TasksTutorial;
 
-#[cfg(all(feature = "api", target_arch = "wasm32"))]
-pub mod api;
 #[cfg_attr(not(all(feature = "page", target_arch = "wasm32")), allow(dead_code, reason = "the components use it"))]
 mod app;
-mod compat;
 #[cfg(test)]
 #[path = "../tests/common/seeds.rs"]
 mod seeds;

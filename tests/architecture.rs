@@ -332,13 +332,11 @@ fn faults(module: &str, here: &[&str], source: &str) -> Vec<String> {
     }
     let is_web = layer(place) == Layer::Ui || matches!(module, "api" | "main" | "log_worker");
     for (name, is_public) in paths.found {
-        // The released paths are defined in `compat`.
-        let name = if matches!(name.as_str(), "page" | "view") { "compat".to_owned() } else { name };
         let is_module = modules.contains_key(name.as_str());
         if is_module && name != module && !allowed.contains(&name.as_str()) {
             faults.push(format!("{module} may not import {name}"));
         }
-        if is_module && name != module && is_public && !matches!(place, ["compat", "paths" | "text"]) {
+        if is_module && name != module && is_public {
             faults.push(format!("{module} re-exports {name}"));
         }
         if WEB.contains(&name.as_str()) && !is_web && !is_real_time {
@@ -504,7 +502,7 @@ fn a_planted_violation_is_found() {
     assert!(seen("executor", &["executor", "queue"], "use crate::raft::Log;"));
     assert!(seen("raft", &["raft", "log"], "use super::super::sim::Sim;"));
     assert!(seen("raft", &["raft", "log"], "fn f() { crate::sim::Sim::new(); }"));
-    assert!(seen("sim", &["sim", "network"], "use crate::{executor::NEVER, view::stage};"));
+    assert!(seen("sim", &["sim", "network"], "use crate::{executor::NEVER, app::stage};"));
     assert!(seen("session", &["session"], "pub use crate::sim::Sim;"));
     assert!(seen("app", &["app", "stage", "cluster", "view"], "use web_sys::Element;"));
     assert!(seen("session", &["session"], "use wasm_bindgen::prelude::*;"));
@@ -525,13 +523,13 @@ fn a_planted_violation_is_found() {
 #[test]
 fn paths_inside_macros_are_checked() {
     let seen = |body: &str| !faults("sim", &["sim", "trace"], &format!("fn f() {{ {body} }}")).is_empty();
-    assert!(seen(r#"says!("{}", crate::view::name(1))"#));
-    assert!(seen("html! { <p class={super::super::view::class()} /> }"));
-    assert!(seen("vec![Line { text: crate::view::TEXT }]"));
-    assert!(seen("wrap! { use crate::{raft::Log, view::Scene}; }"));
+    assert!(seen(r#"says!("{}", crate::text::name(1))"#));
+    assert!(seen("html! { <p class={super::super::text::class()} /> }"));
+    assert!(seen("vec![Line { text: crate::text::TEXT }]"));
+    assert!(seen("wrap! { use crate::{raft::Log, app::Scene}; }"));
     assert!(seen("vec![web_sys::window()]"));
     assert!(seen("vec![1 as f64]"));
-    assert!(!seen(r#"says!("crate::view", self.view, crate::raft::id(view))"#));
+    assert!(!seen(r#"says!("crate::text", self.text, crate::raft::id(text))"#));
 
     let file = |name: &str, other: &str| (vec!["sim".into(), name.into()], format!("m!(super::{other}::f());"));
     assert_eq!(import_cycles(&[file("one", "two"), file("two", "one")].into()).len(), 2);
@@ -557,8 +555,7 @@ fn a_layer_imports_only_lower_layers() {
         ("super::ui::Share", [false, false, true]),
         ("crate::app::places::help", [false, false, true]),
         ("yew::Html", [false, false, true]),
-        ("crate::compat::lanes", [false; 3]),
-        ("crate::view::say", [false; 3]),
+        ("crate::api::Simulation", [false; 3]),
     ] {
         assert_eq!(["view", "model", "ui"].map(|layer| allows(layer, path)), expected, "{path}");
     }
@@ -670,10 +667,6 @@ fn a_cycle_between_features_and_an_import_of_the_shell_are_found() {
     assert_eq!(found("use crate::app::panels;"), 1);
 }
 
-/// The files outside the shell's model that have methods of `Page`, each with the released item that forces this.
-const PAGE_EXCEPTIONS: [(&str, &str); 1] =
-    [("compat/panels", "`Page::panels` and the other released methods that the product no longer calls")];
-
 #[test]
 fn the_page_has_methods_in_at_most_ten_files() {
     let has_methods =
@@ -682,5 +675,5 @@ fn the_page_has_methods_in_at_most_ten_files() {
         files().into_iter().filter(has_methods).map(|(path, _): (Vec<String>, _)| path.join("/")).collect();
     assert!(names.len() <= 10, "{names:#?}");
     let outside: Vec<_> = names.iter().filter(|name| !name.starts_with("app/shell/model/")).collect();
-    assert_eq!(outside, PAGE_EXCEPTIONS.map(|(name, _)| name));
+    assert!(outside.is_empty(), "{outside:#?}");
 }

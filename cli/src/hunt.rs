@@ -119,9 +119,10 @@ fn search_randomly(args: &Args, cluster: Option<&Run>) -> Report {
     let (start, progress_bar) = (Instant::now(), new_progress_bar(args.seconds));
     let (run_count, event_count, found_run) = (AtomicU64::new(0), AtomicU64::new(0), OnceLock::new());
     let search_from_seed = |seed: u64| {
-        let mut random_search =
-            RandomSearch::new(SearchCriteria { off: args.off.clone(), ..SearchCriteria::default() }, seed)
-                .in_cluster(cluster.cloned());
+        let mut random_search = RandomSearch::new(
+            SearchCriteria { cluster: cluster.cloned(), off: args.off.clone(), ..SearchCriteria::default() },
+            seed,
+        );
         while found_run.get().is_none() && start.elapsed().as_secs() < args.seconds {
             let events_before = random_search.events();
             if let Some(violation) = random_search.search(EVENTS_PER_BATCH) {

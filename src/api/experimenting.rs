@@ -23,7 +23,7 @@ impl Experimenter {
         let base_run = if scenario.is_undefined() {
             Ok(Run::of(Family::PAPER).into_new_run())
         } else {
-            run_from_wire(from_js::<v1::CurrentScenario>("scenario", scenario)?)
+            run_from_wire(from_js::<v1::Scenario>("scenario", scenario)?)
         };
         base_run
             .and_then(|base| Study::of(&base, design))

@@ -67,8 +67,8 @@ impl Hunter {
             changed_cluster.validate().map_err(|error| input_error(&error))?;
         }
         let seed = seed.map_or(0, |seed| seed.0);
-        let criteria = SearchCriteria { family, off: rule_change, condition, ..SearchCriteria::default() };
-        Ok(Self(RandomSearch::new(criteria, seed).in_cluster(cluster)))
+        let criteria = SearchCriteria { cluster, family, off: rule_change, condition };
+        Ok(Self(RandomSearch::new(criteria, seed)))
     }
 
     /// Continues the search for about `events` events, and returns the run if one is found.

@@ -31,7 +31,7 @@ pub struct Pending {
     pub number: u32,
     /// A command that you can pass to `apply` to run the event now.
     #[tsify(type = "Command")]
-    pub run_now: v1::CurrentCommand,
+    pub run_now: v1::Command,
 }
 
 /// A non-negative integer below 2^64, given as a number or a decimal string.
@@ -449,7 +449,7 @@ pub struct Differs {
 pub struct Wanted {
     /// Searches only this cluster, with a different seed for each run. By default, the clusters are random.
     #[tsify(optional, type = "Scenario")]
-    pub scenario: Option<v1::CurrentScenario>,
+    pub scenario: Option<v1::Scenario>,
     /// Searches only clusters with this protocol.
     #[tsify(optional)]
     pub protocol: Option<v1::ProtocolName>,

@@ -69,3 +69,22 @@ pub trait Marks {
         Vec::new()
     }
 }
+
+impl super::GlossaryTerm {
+    pub const ELECTION_TIMEOUT: Self = Self::Patience;
+}
+
+impl LegendSymbol {
+    pub const ELECTION_TIMEOUT: Self = Self::Patience;
+    pub const REQUEST: Self = Self::Question;
+    pub const RESPONSE: Self = Self::Answer;
+    pub const COMMITTED: Self = Self::Done;
+    pub const UNCOMMITTED: Self = Self::NotDone;
+    pub const CONFLICTING: Self = Self::WillBeCut;
+    pub const PARTITION: Self = Self::Island;
+    pub const BLOCKED_ONE_WAY: Self = Self::CutOneWay;
+    pub const LEADERSHIP: Self = Self::Reign;
+    pub const ELECTION: Self = Self::Asked;
+    pub const ACTION: Self = Self::Act;
+    pub const VIOLATION: Self = Self::Broken;
+}

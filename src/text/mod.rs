@@ -29,7 +29,6 @@ mod terminology;
 mod traces;
 
 pub use self::page::{ChangeContext, PageTexts};
-pub use crate::compat::text::*;
 pub use failure::Failure;
 pub(crate) use keys::key_name;
 pub use language::{Answers, Details, Events, Field, Labels, Language, Traces};

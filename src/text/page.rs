@@ -157,10 +157,6 @@ pub trait PageTexts {
     /// Reports where a branch diverged from the branch `from`, and its length.
     fn future_left(&self, from: &str, fork: &Fork, length: u64) -> Sentence;
 
-    /// One line about a run: its protocol, its position, and how many commands it has.
-    #[expect(deprecated, reason = "a released signature")]
-    fn run(&self, record: &crate::scenario::Record) -> String;
-
     /// Describes a learner's answer or action in a lesson. `choices` are the texts of the options.
     fn guess(&self, response: StudentResponse, choices: &[String]) -> Sentence;
     /// Lists a learner's answers in a lesson on one line, by chapter.

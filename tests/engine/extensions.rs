@@ -89,7 +89,7 @@ fn a_search_uses_the_extensions_of_its_cluster() {
     for family in Family::ALL {
         let search = |interval_us| {
             let cluster = elected(family, interval_us).base().clone();
-            RandomSearch::new(SearchCriteria::default(), 0).in_cluster(Some(cluster)).search(30_000)
+            RandomSearch::new(SearchCriteria { cluster: Some(cluster), ..SearchCriteria::default() }, 0).search(30_000)
         };
         assert!(search(0).is_none());
         assert_eq!(search(HOUR_US).unwrap().run.extensions.disk.sync_interval_us, HOUR_US);

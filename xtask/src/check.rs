@@ -51,7 +51,7 @@ fn check_rust() -> Result<()> {
             run(cargo().args(["clippy", "--quiet", "--keep-going"]).args(target_args).args(DENY_WARNINGS))
         }),
         step("Clippy, wasm", || {
-            let target_args = ["--target", TARGET, "--features", "api,page", "--lib", "--bins", "--test", "web"];
+            let target_args = ["--target", TARGET, "--features", "page", "--lib", "--bins", "--test", "web"];
             let mut command = Toolchain::new(&[])?.command("cargo");
             run(command.args(["clippy", "--quiet", "--keep-going"]).args(target_args).args(DENY_WARNINGS))
         }),

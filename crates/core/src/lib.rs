@@ -7,7 +7,6 @@ use raftwerk_engine::{executor, raft, sim};
 
 #[doc(hidden)]
 pub mod cause;
-mod compat;
 #[doc(hidden)]
 pub mod decision;
 pub mod experiment;

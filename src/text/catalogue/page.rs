@@ -236,15 +236,6 @@ impl<L: Localized> PageTexts for L {
         say!(self, "view-branch-origin", parent = parent_name, time, command, count = event_count)
     }
 
-    #[expect(deprecated, reason = "a released signature")]
-    fn run(&self, record: &crate::scenario::Record) -> String {
-        let (protocol, event) = (self.words(record.protocol.family()).protocol, record.position);
-        match record.commands.len() {
-            0 => text!(self, "view-run", protocol, event),
-            count => text!(self, "view-run-with-actions", protocol, event, count),
-        }
-    }
-
     /// The client's last write and its outcome, as far as the client knows.
     fn client_knows(&self, last_write: Option<(String, Outcome)>) -> String {
         let Some((write, outcome)) = last_write else { return self.label("client-idle").into() };

@@ -61,10 +61,14 @@ fn a_search_with_slow_disks_finds_only_what_a_disabled_rule_allows() {
         let mut cluster = production(family, 3, 1, 20_000);
         cluster.extensions.disk.durations = syncing(15_000, SyncMode::Background);
         assert!(
-            RandomSearch::new(SearchCriteria::default(), 0).in_cluster(Some(cluster.clone())).search(30_000).is_none()
+            RandomSearch::new(SearchCriteria { cluster: Some(cluster.clone()), ..SearchCriteria::default() }, 0)
+                .search(30_000)
+                .is_none()
         );
         cluster.protocol.switch("compare_logs", false);
-        let found = RandomSearch::new(SearchCriteria::default(), 0).in_cluster(Some(cluster)).search(300_000).unwrap();
+        let found = RandomSearch::new(SearchCriteria { cluster: Some(cluster), ..SearchCriteria::default() }, 0)
+            .search(300_000)
+            .unwrap();
         assert!(!Session::from_run(found.run).unwrap().sim().violations().is_empty());
     }
 }

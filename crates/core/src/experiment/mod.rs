@@ -6,13 +6,11 @@
 mod design;
 mod moment;
 mod published;
-mod released;
 mod statistics;
 mod study;
 mod sweep;
 mod trial;
 
-pub use crate::compat::experiment::*;
 pub use design::{Design, NodeTimeout, Preset, QuorumSizes, SETTINGS_MAX, Setting, TRIALS_MAX};
 pub use published::{PublishedResult, published};
 pub use statistics::{Distribution, Ending, Measure, Share, Summary, SweepInterval, Winner, ranked};

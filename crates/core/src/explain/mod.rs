@@ -25,7 +25,6 @@ pub mod slow_work;
 pub mod stall;
 mod trial;
 
-pub use crate::compat::explain::*;
 pub use answer::QuestionAnswer;
 pub use ask::{Question, ask};
 pub(crate) use election::has_quorum;

@@ -5,21 +5,14 @@
 
 mod draw;
 mod exhaustive;
-mod found;
 mod random;
-mod released;
 mod replay;
 mod search;
 mod shrink;
 
-pub use crate::compat::hunt::*;
 pub use draw::{minimal_cluster, random_command, random_record, random_record_without_rule};
 pub use exhaustive::{Bounds, ExhaustiveSearch};
-#[expect(deprecated, reason = "a released path")]
-pub use found::Found;
 pub use random::RandomRun;
-#[expect(deprecated, reason = "released paths")]
-pub use released::{shrink, without};
 pub use replay::{FoundRun, SearchFinding};
 pub use search::{RandomSearch, SearchCriteria};
 pub use shrink::{RunShrinker, without_action};

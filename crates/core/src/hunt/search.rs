@@ -13,10 +13,8 @@ const RUN_LENGTHS: [u64; 4] = [300, 300, 300, 1_000];
 /// The clusters to search, and the target of the search.
 #[derive(Clone, Debug, Default)]
 pub struct SearchCriteria {
-    /// The only cluster to search, or `None` for random settings. [`RandomSearch::in_cluster`] accepts a cluster with
-    /// [extensions](crate::sim::Extensions), such as slow disks.
-    #[expect(deprecated, reason = "a released field")]
-    pub cluster: Option<crate::scenario::Record>,
+    /// The only cluster to search, or `None` for random settings.
+    pub cluster: Option<Run>,
     /// Only clusters with this protocol.
     pub family: Option<Family>,
     /// A rule to disable, or a rule variant.
@@ -27,8 +25,8 @@ pub struct SearchCriteria {
 
 impl SearchCriteria {
     /// The cluster for a seed, or `None` if it does not match the criteria.
-    fn cluster_for_seed(&self, cluster: Option<&Run>, seed: u64) -> Option<Run> {
-        let run = match (cluster, &self.off) {
+    fn cluster_for_seed(&self, seed: u64) -> Option<Run> {
+        let run = match (&self.cluster, &self.off) {
             (Some(cluster), rule) => {
                 let mut run = cluster.at_start(seed);
                 if let Some(rule) = rule {
@@ -52,8 +50,6 @@ impl SearchCriteria {
 #[derive(Debug)]
 pub struct RandomSearch {
     criteria: SearchCriteria,
-    /// The only cluster to search. It takes precedence over the one in `criteria`.
-    cluster: Option<Run>,
     next_seed: u64,
     /// The current run, and its number of remaining events.
     current_run: Option<(RandomRun, u64)>,
@@ -65,13 +61,7 @@ impl RandomSearch {
     /// Creates a search whose first run uses `seed`.
     #[must_use]
     pub const fn new(criteria: SearchCriteria, seed: u64) -> Self {
-        Self { criteria, cluster: None, next_seed: seed, current_run: None, event_count: 0, run_count: 0 }
-    }
-
-    /// Searches only this cluster, if there is one, with different seeds.
-    #[must_use]
-    pub fn in_cluster(self, cluster: Option<Run>) -> Self {
-        Self { cluster, ..self }
+        Self { criteria, next_seed: seed, current_run: None, event_count: 0, run_count: 0 }
     }
 
     /// How many events have been checked.
@@ -128,10 +118,7 @@ impl RandomSearch {
     fn next_run(&mut self) -> Option<(RandomRun, u64)> {
         let current_seed = self.next_seed;
         self.next_seed = current_seed.wrapping_add(1);
-        if self.cluster.is_none() {
-            self.cluster = self.criteria.cluster.take().map(Run::from);
-        }
-        let current_run = self.criteria.cluster_for_seed(self.cluster.as_ref(), current_seed)?;
+        let current_run = self.criteria.cluster_for_seed(current_seed)?;
         let length = RUN_LENGTHS[usize::try_from(self.run_count % RUN_LENGTHS.len() as u64).unwrap_or(0)];
         self.run_count += 1;
         Some((RandomRun::starting_from(current_run), length))

@@ -36,9 +36,6 @@ enum ShrinkStep {
 #[derive(Debug)]
 pub struct RunShrinker {
     smallest: FoundRun,
-    /// A copy of `smallest` in the deprecated type, to which [`least`](Self::least) returns a reference.
-    #[expect(deprecated, reason = "a released call returns a reference to it")]
-    pub(super) legacy_smallest: super::found::Found,
     actions: Vec<TimedAction>,
     next_step: Option<ShrinkStep>,
     /// The maximum length of a replay, in events.
@@ -58,7 +55,6 @@ impl RunShrinker {
         let events_max = found_run.run.position * LENGTH_FACTOR_MAX + 100;
         let needs_rule_change = depends_on_rule_change(&found_run);
         Self {
-            legacy_smallest: found_run.without_extensions(),
             smallest: found_run,
             actions,
             next_step: Some(ShrinkStep::ResetLinks),
@@ -171,7 +167,6 @@ impl RunShrinker {
             return false;
         };
         (self.smallest, self.actions, self.has_changed) = (found_run, actions, true);
-        self.legacy_smallest = self.smallest.without_extensions();
         true
     }
 }

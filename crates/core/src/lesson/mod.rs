@@ -35,7 +35,6 @@ pub mod unit;
 #[doc(hidden)]
 pub mod walkthrough;
 
-pub use crate::compat::lesson::*;
 use crate::scenario::Run;
 use crate::session::{Condition, Session};
 pub use course::{Course, Stage, StudentResponse};

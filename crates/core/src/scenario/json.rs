@@ -107,25 +107,25 @@ fn unknown_variant_key<'a>(text: &str, message: &'a str, error: &serde_json::Err
 
 /// Converts a deserialised scenario to a run, and validates it.
 #[doc(hidden)]
-pub fn run_from_wire(scenario: v1::CurrentScenario) -> Result<Run, InputError> {
+pub fn run_from_wire(scenario: v1::Scenario) -> Result<Run, InputError> {
     let run = v1::run_in(scenario)?;
     run.validate()?;
     Ok(run)
 }
 
 #[doc(hidden)]
-pub fn run_to_wire(run: &Run) -> v1::CurrentScenario {
+pub fn run_to_wire(run: &Run) -> v1::Scenario {
     v1::run_out(run)
 }
 
 /// Reads an action. Whether its nodes exist is checked when it is performed.
 #[doc(hidden)]
-pub fn action_from_wire(command: &v1::CurrentCommand) -> Result<Action, InputError> {
+pub fn action_from_wire(command: &v1::Command) -> Result<Action, InputError> {
     v1::action_in("command", command)
 }
 
 #[doc(hidden)]
-pub fn action_to_wire(action: Action) -> v1::CurrentCommand {
+pub fn action_to_wire(action: Action) -> v1::Command {
     v1::action_out(action)
 }
 

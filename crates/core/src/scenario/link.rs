@@ -9,9 +9,6 @@
 //! The decoder ignores the punctuation that chat and mail programs append to a URL, and reverses the percent-encoding
 //! that an address bar or a redirect service adds.
 
-#[expect(deprecated, reason = "released paths")]
-pub use super::released::{decode, encode};
-
 use super::run::Run;
 use super::v1;
 use super::validate::{Code, InputError};

@@ -12,7 +12,6 @@ pub mod link;
 #[doc(hidden)]
 pub mod number;
 mod plain;
-mod released;
 mod run;
 pub mod v1;
 mod validate;
@@ -21,11 +20,6 @@ pub use json::read_json;
 #[doc(hidden)]
 pub use json::{action_from_wire, action_to_wire, run_from_wire, run_to_wire};
 pub use plain::{plain, plain_names};
-#[expect(deprecated, reason = "released paths")]
-pub use released::{
-    Record, command_from_json, command_to_wire, from_json, into_command, into_record, read_scenario, to_json, to_wire,
-    validate,
-};
 pub use run::{Chapter, Run, Start};
 #[doc(hidden)]
 pub use validate::validate_action;

@@ -41,9 +41,6 @@ pub struct Chapter {
 
 /// One execution of a simulated cluster, as data: the settings, the seed and the actions that determine all its events,
 /// and the moment at which it opens.
-///
-/// An *extension* is a setting or an action that the deprecated [`Record`](super::Record) cannot hold: any of the
-/// [`Extensions`], and any [`Action`] that is not a [`Command`].
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Run {

@@ -82,13 +82,6 @@ impl Edit {
     }
 }
 
-impl Fork<Action> {
-    /// `None` if the branch began with an action that is not a [`Command`].
-    pub(super) fn as_command(self) -> Option<Fork> {
-        Some(Fork { from: self.from, step: self.step, at_us: self.at_us, command: self.command.as_command()? })
-    }
-}
-
 /// An undo or redo entry: an edit and the state to restore.
 #[derive(Clone, Debug)]
 pub(super) struct UndoState {
@@ -105,9 +98,6 @@ pub struct BranchView {
     pub id: u32,
     /// The name that the user gave it, which may be empty.
     pub name: String,
-    /// Where it began; `None` for the first branch, and if it began with an action that is not a command.
-    #[deprecated(since = "1.6.0", note = "use `Session::fork_of`")]
-    pub fork: Option<Fork>,
     /// The furthest position reached, in steps.
     pub length: u64,
     /// The number of its actions, including scheduled ones.

@@ -330,12 +330,10 @@ impl Session {
 
     /// All branches in order of id, including the current one.
     #[must_use]
-    #[expect(deprecated, reason = "`fork` is a released field")]
     pub fn branches(&self) -> Vec<BranchView> {
         let view = |header: &BranchHeader, history: &History, is_current| BranchView {
             id: header.id,
             name: header.name.clone(),
-            fork: header.fork.and_then(Fork::as_command),
             length: history.end(),
             commands: history.actions().len() + history.scheduled().len(),
             is_current,

@@ -23,7 +23,6 @@
 //! | `until` | Running until a condition holds |
 //! | `milestones`, `milestone_cache` | The results of the run, such as wins and commits |
 //! | `lost_heartbeat` | The first heartbeat that a new fault stops |
-//! | `released` | Older calls, kept for compatibility |
 //! | `recent` | The traces of the steps around the current position |
 
 mod branch;
@@ -39,7 +38,6 @@ mod moment;
 mod opening;
 mod preview;
 mod recent;
-mod released;
 mod reserve;
 mod saved;
 mod twins;
@@ -88,9 +86,6 @@ pub struct LostFlight {
 pub struct Session {
     /// The run as it was opened, without its actions, which are in the history.
     base: Run,
-    /// The value that [`settings`](Self::settings) returns.
-    #[expect(deprecated, reason = "a released call returns a reference to it")]
-    legacy_record: crate::scenario::Record,
     /// The names of the nodes, sanitised for display.
     names: Vec<String>,
     history: History,
@@ -124,11 +119,6 @@ fn initial_disk(protocol: &ProtocolSettings, start: &Start) -> AnyDisk {
     }
     let Start { epoch, leader, voted, high_watermark: committed, .. } = *start;
     protocol.disk_of(DiskContents { epoch, leader, voted, committed, log })
-}
-
-#[expect(deprecated, reason = "a released call returns it")]
-fn to_legacy_record(run: &Run) -> crate::scenario::Record {
-    crate::scenario::Record::without_extensions(run.clone())
 }
 
 fn sim_settings(run: &Run) -> SimSettings {
@@ -193,7 +183,6 @@ impl Session {
         let playhead_us = run.playhead_us.clamp(now_us, history.next_due_us().max(now_us));
         let mut session = Self {
             names: plain_names(&run.names),
-            legacy_record: to_legacy_record(&run),
             base: Run { commands: Vec::new(), plans: Vec::new(), ..run },
             history,
             playhead_us,
@@ -370,9 +359,7 @@ impl Session {
         self.history.visit(first_step, last_step.min(self.length()), |sim, _| visitor(sim));
     }
 
-    #[expect(deprecated, reason = "the released `settings` returns the title too")]
     pub fn set_title(&mut self, title: String) {
-        self.legacy_record.title.clone_from(&title);
         self.base.title = title;
     }
 

@@ -3,7 +3,6 @@
 //!
 //! The page sends one [`Task`], and receives [`Report`]s. Both travel as JSON. Cancelling terminates the worker.
 
-use crate::app::common::view::counterexample::RequiredAction;
 use crate::app::common::view::wording::language;
 use crate::experiment::{Design, Trial};
 use crate::outcome::Shares;
@@ -52,26 +51,29 @@ impl Task {
     }
 }
 
-/// The worker's progress or result. The aliases let it also parse the JSON of `News`, the library's public type for
-/// reports.
+/// The worker's progress or result.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub(crate) enum Report {
     /// Nothing has been found yet.
-    #[serde(alias = "Looks")]
-    Searching { events: u64, runs: u64 },
+    Searching {
+        events: u64,
+        runs: u64,
+    },
     /// The search reached its limit without finding anything.
-    NotFound { events: u64, runs: u64 },
+    NotFound {
+        events: u64,
+        runs: u64,
+    },
     /// The smallest run so far.
-    #[serde(alias = "Has")]
     Shrinking(Counterexample),
     /// The run cannot be shrunk further.
-    #[serde(alias = "Done")]
     Shrunk(Counterexample),
-    #[serde(alias = "Nothing")]
     NothingToShrink,
     /// The progress of an experiment.
-    Playing { trials: usize },
+    Playing {
+        trials: usize,
+    },
     /// The finished trials of an experiment.
     Results(Vec<Trial>),
     /// The experiment exceeded a limit.
@@ -79,7 +81,9 @@ pub(crate) enum Report {
     /// How often each outcome of the election occurred.
     Shares(Shares),
     /// The search for a history has made this many failed attempts.
-    Planning { attempts: u32 },
+    Planning {
+        attempts: u32,
+    },
     /// The link of a history, or why there is none.
     History(Result<String, String>),
 }
@@ -101,6 +105,4 @@ pub struct Counterexample {
     /// The number of actions in the run.
     pub acts: usize,
     pub events: u64,
-    /// Why each action is needed. It is filled in only for users of the library, and the page does not read it.
-    pub needs: Vec<RequiredAction>,
 }

@@ -4,7 +4,6 @@
 //! Among the fields of [`Page`], `look` is the view state, `school` the lesson player, `traced` the imported logs,
 //! `time` the playback state, and `choices` the user's preferences.
 
-use super::lessons;
 use super::option_change;
 use super::page::Page;
 use super::worker::jobs;
@@ -123,7 +122,6 @@ impl Page {
             }
             Effect::Branches(msg) => self.control().update_branches(msg, environment),
             Effect::Rename(title) => self.control().rename_run(title, environment),
-            Effect::Lesson(LessonMsg::Begin(files, start)) => lessons::start(self, (*files).into(), start, environment),
             Effect::Lesson(LessonMsg::Resume) => self.resume_lesson(environment),
             Effect::Lesson(msg) => {
                 self.look.explained = None;

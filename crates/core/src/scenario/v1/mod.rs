@@ -4,7 +4,6 @@
 //! | File | Content |
 //! | --- | --- |
 //! | `wire` | The types of JSON files and of the JavaScript package |
-//! | `released`, `released_commands` | Older versions of the types in `wire`, which remain in the public API |
 //! | `layout` | The binary layout of a link |
 //! | `bundle` | Links that hold a walkthrough or a state table |
 //! | `convert` | Conversions to and from the simulation's types |
@@ -19,13 +18,10 @@ mod bundle;
 mod convert;
 mod layout;
 mod preview;
-mod released;
-mod released_commands;
 #[cfg(test)]
 mod schema;
 mod wire;
 
-pub use crate::compat::v1::*;
 pub(crate) use bundle::DocumentKind;
 pub(super) use bundle::{Bundle, first_run};
 #[doc(hidden)]
@@ -34,8 +30,4 @@ pub use convert::display_number;
 pub(super) use convert::{action_in, action_out, run_in, run_out};
 pub(super) use layout::{PayloadError, UNPACKED_MAX, pack, unpack};
 pub(super) use preview::upgrade_file;
-pub use released::{Classic, Protocol, Scenario};
-pub use released_commands::{Command, Placed, Plan};
 pub use wire::*;
-#[doc(hidden)]
-pub use wire::{Command as CurrentCommand, Scenario as CurrentScenario};

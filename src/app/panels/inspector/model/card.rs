@@ -197,7 +197,7 @@ impl Inspection {
     /// Adds *More*, and the details if they are unfolded. They omit the card's own actions, and forbidden ones.
     fn with_details(mut self, run: RunContext<'_>, subject: Selected, mut details: Details) -> Self {
         let is_unfolded = run.view_state.overlay() == Overlay::Details(subject);
-        let is_always_unfolded = matches!(subject, Selected::Link(..) | Selected::PARTITION);
+        let is_always_unfolded = matches!(subject, Selected::Link(..) | Selected::Partition);
         let toggle = if is_unfolded {
             Effect::View(ViewMsg::Choose(Some(subject)))
         } else {
@@ -228,7 +228,7 @@ impl Inspection {
             return Some(Self { title: details.title, text: tr!("lessons-hidden-until-answer"), ..Self::default() });
         }
         let inspection = inspection.unwrap_or_else(|| Self {
-            title: if subject == Selected::PARTITION { label!("toolbar-partition") } else { details.title.clone() },
+            title: if subject == Selected::Partition { label!("toolbar-partition") } else { details.title.clone() },
             text: list_of_requests(run, subject)
                 .unwrap_or_else(|| with_open_requests(run, subject, details.reason.clone())),
             actions: run.actions_on(subject),

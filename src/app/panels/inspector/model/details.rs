@@ -75,8 +75,8 @@ pub enum Purpose {
     Clock(ReplicaId),
     /// The interval between a client's periodic writes, in microseconds.
     Steadily(u8),
-    /// The spacing between the voters' election timeouts, in microseconds. `STAGGER_TIMEOUTS` is another name for it.
-    Apart,
+    /// The spacing between the voters' election timeouts, in microseconds. `StaggerTimeouts` is another name for it.
+    StaggerTimeouts,
     /// The delay to add to a timer, in microseconds.
     PushBack(EventName),
 }
@@ -94,7 +94,7 @@ impl Purpose {
             }
             Self::Clock(replica) => Command::SetClock { replica, rate_ppm: value },
             Self::Steadily(client) => Command::SetRate { client, every_us: value },
-            Self::STAGGER_TIMEOUTS => Command::SpaceTimers { apart_us: value },
+            Self::StaggerTimeouts => Command::SpaceTimers { apart_us: value },
             Self::PushBack(event) => Command::PushBack { event, by_us: value },
         }
     }
@@ -108,7 +108,7 @@ impl Purpose {
             Self::Again(..) => (20_000, 1_000),
             Self::Clock(_) => (1_000_000, 10_000),
             Self::Steadily(_) | Self::PushBack(_) => (500_000, 1_000),
-            Self::STAGGER_TIMEOUTS => (300_000, 1_000),
+            Self::StaggerTimeouts => (300_000, 1_000),
         }
     }
 }
@@ -149,8 +149,8 @@ pub fn details(session: &Session, selected: Selected) -> Option<Details> {
         Selected::Client(number) => client_details(session, number),
         Selected::Entry(offset) => Some(entry_details(session, None, offset)),
         Selected::EntryOn(id, offset) => Some(entry_details(session, Some(id), offset)),
-        Selected::PARTITION => {
-            let description = describe(session, Selected::PARTITION)?;
+        Selected::Partition => {
+            let description = describe(session, Selected::Partition)?;
             Some(Details { title: description.name, reason: description.reason, ..Details::default() })
         }
     }

@@ -17,7 +17,7 @@ fn label_and_unit(purpose: Purpose) -> (String, &'static str) {
         Purpose::Again(..) => (label!("details-duplicate-after"), "ms"),
         Purpose::Clock(_) => (label!("details-clock-rate"), "%"),
         Purpose::Steadily(_) => (label!("details-write-interval"), "ms"),
-        Purpose::STAGGER_TIMEOUTS => (label!("details-stagger-timeouts"), "ms"),
+        Purpose::StaggerTimeouts => (label!("details-stagger-timeouts"), "ms"),
         Purpose::PushBack(_) => (label!("details-delay-timer"), "ms"),
     }
 }

@@ -59,7 +59,7 @@ pub fn panel(&PanelContext { run, session, on_effect, .. }: &PanelContext<'_>) -
                 on_set={add_client}
             />
             <h2>{ label!("panel-election-timers") }</h2>
-            { command_field(Purpose::STAGGER_TIMEOUTS, on_effect) }
+            { command_field(Purpose::StaggerTimeouts, on_effect) }
             <p class="buttons">
                 <Button onclick={on_effect.reform(|_| Effect::View(ViewMsg::AskWhy))}>
                     { label!("panel-why-is-there-no-leader") }

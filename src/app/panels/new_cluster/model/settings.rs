@@ -1,15 +1,12 @@
 //! The settings form of a new cluster.
 //!
 //! Each field is identified by its path in a scenario. Values stay text until they are applied and validated, so an
-//! invalid field keeps its input. The getters and setters work on a `Record`, the older form of a [`Run`], because they
-//! are public API.
+//! invalid field keeps its input.
 
 use crate::app::common::model::fields::{format_number, read};
 use crate::raft::classic::{Backtracking, Reads, WhenRefused};
 use crate::raft::kraft::{Bootstrap, VoterSource};
 use crate::raft::{ExecutorMode, Family, ProtocolSettings, ReplicaSet};
-#[expect(deprecated, reason = "the released form reads and writes a `Record`")]
-use crate::scenario::Record;
 use crate::scenario::{Code, InputError, Run};
 use crate::sim::{LinkConditions, Property};
 
@@ -22,32 +19,30 @@ pub struct Field {
 
 /// The type of a field, with its getter and setter. A getter returns `None` if the protocol lacks the setting.
 #[derive(Clone, Copy)]
-#[allow(deprecated, reason = "the released accessors take a `Record`; `expect` does not cover derived code")]
 pub enum Kind {
     /// A number. The first value is the number of stored units in one displayed unit: 1,000 for microseconds shown as
     /// milliseconds, or 10,000 for parts per million shown as percent.
-    Number(u32, fn(&Record) -> Option<u32>, fn(&mut Record, u32)),
+    Number(u32, fn(&Run) -> Option<u32>, fn(&mut Run, u32)),
     Seed,
     /// A checkbox.
-    Tick(fn(&Record) -> Option<bool>, fn(&mut Record, bool)),
+    Tick(fn(&Run) -> Option<bool>, fn(&mut Run, bool)),
     /// An index into the options that the message catalogue lists for the field.
-    Choice(fn(&Record) -> Option<usize>, fn(&mut Record, usize)),
+    Choice(fn(&Run) -> Option<usize>, fn(&mut Run, usize)),
 }
 
 /// The getter and the setter of a setting.
-#[expect(deprecated, reason = "the released accessors take a `Record`")]
-type Accessors<T> = (fn(&Record) -> Option<T>, fn(&mut Record, T));
+type Accessors<T> = (fn(&Run) -> Option<T>, fn(&mut Run, T));
 
 /// The getter and the setter of a protocol-specific setting.
 macro_rules! accessors {
     ($family:ident, $settings:ident => $place:expr) => {
         (
-            |record| match &record.protocol {
+            |run| match &run.protocol {
                 ProtocolSettings::$family($settings) => Some($place),
                 _ => None,
             },
-            |record, value| {
-                if let ProtocolSettings::$family($settings) = &mut record.protocol {
+            |run, value| {
+                if let ProtocolSettings::$family($settings) = &mut run.protocol {
                     $place = value;
                 }
             },
@@ -64,55 +59,45 @@ const fn checkbox_field(path: &'static str, (get, set): Accessors<bool>) -> Fiel
 }
 
 /// The fields that precede the protocol's own.
-#[expect(deprecated, reason = "the released accessors take a `Record`")]
 const LEADING_FIELDS: [Field; 2] = [
     Field {
         path: "replicas",
         kind: Kind::Number(
             1,
-            |record| Some(record.replicas.into()),
-            |record, count| record.replicas = u8::try_from(count).unwrap_or(u8::MAX),
+            |run| Some(run.replicas.into()),
+            |run, count| run.replicas = u8::try_from(count).unwrap_or(u8::MAX),
         ),
     },
     Field { path: "seed", kind: Kind::Seed },
 ];
 
 /// The fields that follow the protocol's own.
-#[expect(deprecated, reason = "the released accessors take a `Record`")]
 const TRAILING_FIELDS: [Field; 5] = [
     Field {
         path: "links.latency_min_us",
-        kind: Kind::Number(
-            1_000,
-            |record| Some(record.links.latency_min_us),
-            |record, us| record.links.latency_min_us = us,
-        ),
+        kind: Kind::Number(1_000, |run| Some(run.links.latency_min_us), |run, us| run.links.latency_min_us = us),
     },
     Field {
         path: "links.latency_max_us",
-        kind: Kind::Number(
-            1_000,
-            |record| Some(record.links.latency_max_us),
-            |record, us| record.links.latency_max_us = us,
-        ),
+        kind: Kind::Number(1_000, |run| Some(run.links.latency_max_us), |run, us| run.links.latency_max_us = us),
     },
     Field {
         path: "links.loss_ppm",
-        kind: Kind::Number(10_000, |record| Some(record.links.loss_ppm), |record, ppm| record.links.loss_ppm = ppm),
+        kind: Kind::Number(10_000, |run| Some(run.links.loss_ppm), |run, ppm| run.links.loss_ppm = ppm),
     },
     Field {
         path: "raft_client.poll_state_max_age_ms",
         kind: Kind::Number(
             1,
-            |record| Some(record.client.poll_state_max_age_ms),
-            |record, ms| record.client.poll_state_max_age_ms = ms,
+            |run| Some(run.client.poll_state_max_age_ms),
+            |run, ms| run.client.poll_state_max_age_ms = ms,
         ),
     },
     Field {
         path: "raft_client.form",
         kind: Kind::Choice(
-            |record| EXECUTOR_MODES.iter().position(|mode| *mode == record.client.form),
-            |record, index| record.client.form = EXECUTOR_MODES[index.min(1)],
+            |run| EXECUTOR_MODES.iter().position(|mode| *mode == run.client.form),
+            |run, index| run.client.form = EXECUTOR_MODES[index.min(1)],
         ),
     },
 ];
@@ -123,19 +108,18 @@ const CHECK_QUORUM_PATH: &str = "protocol.classic.rules.check_quorum";
 /// In the order of the field's options.
 const VOTER_SOURCES: [VoterSource; 3] = [VoterSource::Configured, VoterSource::Upgradable, VoterSource::Log];
 
-#[expect(deprecated, reason = "the released accessors take a `Record`")]
 const KRAFT_FIELDS: [Field; 8] = [
     Field {
         path: "protocol.kraft.observers",
         kind: Kind::Number(
             1,
-            |record| match &record.protocol {
+            |run| match &run.protocol {
                 ProtocolSettings::KRaft(kraft) => Some(kraft.observers.len()),
                 ProtocolSettings::Classic(_) => None,
             },
-            |record, count| {
-                let observers = last_nodes(record.replicas, count);
-                if let ProtocolSettings::KRaft(kraft) = &mut record.protocol {
+            |run, count| {
+                let observers = last_nodes(run.replicas, count);
+                if let ProtocolSettings::KRaft(kraft) = &mut run.protocol {
                     kraft.observers = observers;
                 }
             },
@@ -147,12 +131,12 @@ const KRAFT_FIELDS: [Field; 8] = [
     Field {
         path: "protocol.kraft.bootstrap",
         kind: Kind::Tick(
-            |record| match &record.protocol {
+            |run| match &run.protocol {
                 ProtocolSettings::KRaft(kraft) => Some(kraft.bootstrap == Bootstrap::Voters),
                 ProtocolSettings::Classic(_) => None,
             },
-            |record, has_bootstrap_servers| {
-                if let ProtocolSettings::KRaft(kraft) = &mut record.protocol {
+            |run, has_bootstrap_servers| {
+                if let ProtocolSettings::KRaft(kraft) = &mut run.protocol {
                     kraft.bootstrap = if has_bootstrap_servers { Bootstrap::Voters } else { Bootstrap::Nobody };
                 }
             },
@@ -161,14 +145,14 @@ const KRAFT_FIELDS: [Field; 8] = [
     Field {
         path: "protocol.kraft.voters_from",
         kind: Kind::Choice(
-            |record| match &record.protocol {
+            |run| match &run.protocol {
                 ProtocolSettings::KRaft(kraft) => {
                     VOTER_SOURCES.iter().position(|&voter_source| voter_source == kraft.voters_from)
                 }
                 ProtocolSettings::Classic(_) => None,
             },
-            |record, index| {
-                if let ProtocolSettings::KRaft(kraft) = &mut record.protocol {
+            |run, index| {
+                if let ProtocolSettings::KRaft(kraft) = &mut run.protocol {
                     kraft.voters_from = VOTER_SOURCES[index.min(2)];
                 }
             },
@@ -178,7 +162,6 @@ const KRAFT_FIELDS: [Field; 8] = [
     number_field("protocol.kraft.snapshot_every", accessors!(KRaft, kraft => kraft.snapshot_every)),
 ];
 
-#[expect(deprecated, reason = "the released accessors take a `Record`")]
 const RAFT_FIELDS: [Field; 13] = [
     number_field("protocol.classic.election_min_ms", accessors!(Classic, raft => raft.election_min_ms)),
     number_field("protocol.classic.election_max_ms", accessors!(Classic, raft => raft.election_max_ms)),
@@ -187,12 +170,12 @@ const RAFT_FIELDS: [Field; 13] = [
         path: "protocol.classic.batch",
         kind: Kind::Number(
             1,
-            |record| match &record.protocol {
+            |run| match &run.protocol {
                 ProtocolSettings::Classic(raft) => Some(raft.batch.into()),
                 ProtocolSettings::KRaft(_) => None,
             },
-            |record, count| {
-                if let ProtocolSettings::Classic(raft) = &mut record.protocol {
+            |run, count| {
+                if let ProtocolSettings::Classic(raft) = &mut run.protocol {
                     raft.batch = u8::try_from(count).unwrap_or(u8::MAX);
                 }
             },
@@ -201,14 +184,14 @@ const RAFT_FIELDS: [Field; 13] = [
     Field {
         path: "protocol.classic.backtracking",
         kind: Kind::Choice(
-            |record| match &record.protocol {
+            |run| match &run.protocol {
                 ProtocolSettings::Classic(raft) => {
                     BACKTRACKING_MODES.iter().position(|&option| option == raft.backtracking)
                 }
                 ProtocolSettings::KRaft(_) => None,
             },
-            |record, index| {
-                if let ProtocolSettings::Classic(raft) = &mut record.protocol {
+            |run, index| {
+                if let ProtocolSettings::Classic(raft) = &mut run.protocol {
                     raft.backtracking = BACKTRACKING_MODES[index.min(2)];
                 }
             },
@@ -217,12 +200,12 @@ const RAFT_FIELDS: [Field; 13] = [
     Field {
         path: "protocol.classic.refused",
         kind: Kind::Choice(
-            |record| match &record.protocol {
+            |run| match &run.protocol {
                 ProtocolSettings::Classic(raft) => Some(usize::from(raft.refused == WhenRefused::StepsDown)),
                 ProtocolSettings::KRaft(_) => None,
             },
-            |record, index| {
-                if let ProtocolSettings::Classic(raft) = &mut record.protocol {
+            |run, index| {
+                if let ProtocolSettings::Classic(raft) = &mut run.protocol {
                     raft.refused = if index == 0 { WhenRefused::Waits } else { WhenRefused::StepsDown };
                 }
             },
@@ -232,13 +215,13 @@ const RAFT_FIELDS: [Field; 13] = [
         path: "protocol.classic.newcomers",
         kind: Kind::Number(
             1,
-            |record| match &record.protocol {
+            |run| match &run.protocol {
                 ProtocolSettings::Classic(raft) => Some(raft.newcomers.len()),
                 ProtocolSettings::KRaft(_) => None,
             },
-            |record, count| {
-                let newcomers = last_nodes(record.replicas, count);
-                if let ProtocolSettings::Classic(raft) = &mut record.protocol {
+            |run, count| {
+                let newcomers = last_nodes(run.replicas, count);
+                if let ProtocolSettings::Classic(raft) = &mut run.protocol {
                     raft.newcomers = newcomers;
                 }
             },
@@ -248,12 +231,12 @@ const RAFT_FIELDS: [Field; 13] = [
     Field {
         path: READS_PATH,
         kind: Kind::Choice(
-            |record| match &record.protocol {
+            |run| match &run.protocol {
                 ProtocolSettings::Classic(raft) => READ_MODES.iter().position(|&option| option == raft.reads),
                 ProtocolSettings::KRaft(_) => None,
             },
-            |record, index| {
-                if let ProtocolSettings::Classic(raft) = &mut record.protocol {
+            |run, index| {
+                if let ProtocolSettings::Classic(raft) = &mut run.protocol {
                     raft.reads = READ_MODES[index.min(3)];
                 }
             },
@@ -265,13 +248,13 @@ const RAFT_FIELDS: [Field; 13] = [
     Field {
         path: "protocol.classic.pipelining",
         kind: Kind::Tick(
-            |record| match &record.protocol {
+            |run| match &run.protocol {
                 // `off`, the set of disabled rules, also stores this option.
                 ProtocolSettings::Classic(raft) => Some(raft.off.has_pipelining()),
                 ProtocolSettings::KRaft(_) => None,
             },
-            |record, is_enabled| {
-                if let ProtocolSettings::Classic(raft) = &mut record.protocol {
+            |run, is_enabled| {
+                if let ProtocolSettings::Classic(raft) = &mut run.protocol {
                     raft.off.set_pipelining(is_enabled);
                 }
             },
@@ -343,24 +326,19 @@ pub struct Draft {
     pub error: Option<InputError>,
 }
 
-#[expect(deprecated, clippy::disallowed_methods, reason = "the released accessors take a `Record`")]
 impl Draft {
-    /// The form filled with a record's settings.
+    /// The form filled with a run's settings.
     #[must_use]
-    pub fn of(record: &Record) -> Self {
-        let family = record.protocol.family();
+    pub fn of_run(run: &Run) -> Self {
+        let family = run.protocol.family();
         let field_text = |field: &Field| match field.kind {
-            Kind::Number(scale, get, _) => get(record).map_or_else(String::new, |number| format_number(number, scale)),
-            Kind::Seed => record.seed.to_string(),
-            Kind::Tick(get, _) => get(record).unwrap_or(false).to_string(),
-            Kind::Choice(get, _) => get(record).unwrap_or(0).to_string(),
+            Kind::Number(scale, get, _) => get(run).map_or_else(String::new, |number| format_number(number, scale)),
+            Kind::Seed => run.seed.to_string(),
+            Kind::Tick(get, _) => get(run).unwrap_or(false).to_string(),
+            Kind::Choice(get, _) => get(run).unwrap_or(0).to_string(),
         };
-        let disabled_rules = record.protocol.switched_off();
+        let disabled_rules = run.protocol.switched_off();
         Self { family, texts: fields(family).map(field_text).collect(), off: disabled_rules, error: None }
-    }
-
-    pub(crate) fn of_run(run: &Run) -> Self {
-        Self::of(&Record::without_extensions(run.clone()))
     }
 
     /// The form with another text in one field. Lease reads need CheckQuorum, so choosing them turns it on, and turning
@@ -383,41 +361,32 @@ impl Draft {
         draft
     }
 
-    /// A new run with the settings of `base`, overridden by the form. Its extensions, the settings that a `Record`
-    /// cannot hold, stay as they are.
-    pub(crate) fn apply(&self, base: &Run) -> Result<Run, InputError> {
-        let record = self.record(&Record::without_extensions(base.at_start(base.seed)))?;
-        let mut run = Run::from(record);
-        run.extensions = base.extensions.clone();
-        Ok(run)
-    }
-
-    /// A validated copy of `base` with the values of the form.
+    /// A new run with the settings of `base`, overridden by the form.
     ///
     /// # Errors
     /// [`InputError`] that names the field.
-    pub fn record(&self, base: &Record) -> Result<Record, InputError> {
+    pub fn apply(&self, base: &Run) -> Result<Run, InputError> {
         if base.protocol.family() != self.family {
             return Err(InputError::new(Code::Contradiction, "protocol", "the run now uses a different protocol"));
         }
-        let mut record = base.clone();
+        let mut run = base.at_start(base.seed);
         for (field, text) in fields(self.family).zip(&self.texts) {
             match field.kind {
-                Kind::Number(scale, _, set) => set(&mut record, read(field.path, text, scale)?),
-                Kind::Seed => record.seed = parse_seed(text)?,
-                Kind::Tick(_, set) => set(&mut record, text == "true"),
-                Kind::Choice(_, set) => set(&mut record, text.parse().unwrap_or(0)),
+                Kind::Number(scale, _, set) => set(&mut run, read(field.path, text, scale)?),
+                Kind::Seed => run.seed = parse_seed(text)?,
+                Kind::Tick(_, set) => set(&mut run, text == "true"),
+                Kind::Choice(_, set) => set(&mut run, text.parse().unwrap_or(0)),
             }
         }
         for rule in ProtocolSettings::rules(self.family) {
-            record.protocol.switch(rule, !self.off.contains(&rule));
+            run.protocol.switch(rule, !self.off.contains(&rule));
         }
-        if record.replicas != base.replicas {
+        if run.replicas != base.replicas {
             // The scheduled actions, initial states and names may refer to nodes that the resized cluster lacks.
-            (record.plans, record.starts, record.names) = (Vec::new(), Vec::new(), Vec::new());
+            (run.plans, run.starts, run.names) = (Vec::new(), Vec::new(), Vec::new());
         }
-        Run::from(record.clone()).validate()?;
-        Ok(record)
+        run.validate()?;
+        Ok(run)
     }
 }
 
@@ -464,16 +433,14 @@ impl Network {
 
 /// A new cluster with the given protocol, size, network and seed. All other settings have their defaults.
 #[must_use]
-#[expect(deprecated, reason = "a released signature")]
-pub fn cluster(family: Family, nodes: u8, network: Network, seed: u64) -> Record {
+pub fn cluster(family: Family, nodes: u8, network: Network, seed: u64) -> Run {
     // The cluster that a first-time visitor sees supplies the defaults of its protocol.
-    let first_visit_cluster = Record::newcomer();
-    let defaults =
-        if first_visit_cluster.protocol.family() == family { first_visit_cluster } else { Record::of(family) };
-    let mut record = Record { title: String::new(), replicas: nodes, links: network.links(), seed, ..defaults };
-    if let ProtocolSettings::KRaft(kraft) = &mut record.protocol {
+    let first_visit_cluster = Run::newcomer();
+    let mut run = if first_visit_cluster.protocol.family() == family { first_visit_cluster } else { Run::of(family) };
+    (run.title, run.replicas, run.links, run.seed) = (String::new(), nodes, network.links(), seed);
+    if let ProtocolSettings::KRaft(kraft) = &mut run.protocol {
         // A dynamic quorum allows voters to be added and removed, as in current Kafka clusters.
         kraft.voters_from = VoterSource::Log;
     }
-    record.into_new_run()
+    run.into_new_run()
 }

@@ -68,7 +68,7 @@ fn basic_settings(run: &Run, on_change: &Callback<Run>) -> Html {
     let on_family = {
         let (replicas, seed, extensions) = (run.replicas, run.seed, run.extensions.clone());
         on_change.reform(move |family| {
-            let mut run = Run::from(cluster(family, replicas, network.unwrap_or_default(), seed));
+            let mut run = cluster(family, replicas, network.unwrap_or_default(), seed);
             run.extensions = extensions.clone();
             run
         })

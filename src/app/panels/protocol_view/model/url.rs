@@ -31,7 +31,7 @@ fn format_selection(session: &Session, selected: Selected) -> String {
         Selected::EntryOn(id, offset) => format!("entry-{}-on-{id}", terminology.number(offset)),
         Selected::Link(from, to) => format!("link-{from}-{to}"),
         Selected::Client(client) => format!("client-{}", client + 1),
-        Selected::PARTITION => "partition".to_owned(),
+        Selected::Partition => "partition".to_owned(),
     }
 }
 
@@ -57,7 +57,7 @@ fn parse_selection(session: &Session, text: &str) -> Option<Selected> {
         ["entry", index, "on", id] => Selected::EntryOn(parse_node(id)?, parse_offset(index)?),
         ["link", from, to] => Selected::Link(parse_node_or_client(from)?, parse_node_or_client(to)?),
         ["client", number] => Selected::Client(client_indexes().find(|client| (client + 1).to_string() == number)?),
-        ["partition"] => Selected::PARTITION,
+        ["partition"] => Selected::Partition,
         _ => return None,
     };
     // Something that does not exist in this run has no details.

@@ -202,10 +202,10 @@ fn flight(replay: &Replay, in_flight: &MessageInFlight) -> Flight {
     let Rpc { title, outcome, .. } = rpc(&replay.trace, message);
     let is_routine = matches!(message.kind, Kind::Append | Kind::Heartbeat) && message.ok != Some(false);
     let style = match (message.is_answer, is_routine && message.entries.unwrap_or(0) == 0) {
-        (false, true) => MessageStyle::HEARTBEAT,
-        (false, false) => MessageStyle::REQUEST,
-        (true, true) => MessageStyle::HEARTBEAT_RESPONSE,
-        (true, false) => MessageStyle::RESPONSE,
+        (false, true) => MessageStyle::Heartbeat,
+        (false, false) => MessageStyle::Request,
+        (true, true) => MessageStyle::HeartbeatResponse,
+        (true, false) => MessageStyle::Response,
     };
     let time_us = |event_index: usize| replay.trace.events.get(event_index).map_or(0, |event| event.at_us);
     let sent_us = time_us(in_flight.sent);

@@ -38,8 +38,6 @@ pub enum HuntMsg {
     /// Shrinks the current run.
     Small,
     Stop,
-    /// A report of the worker as JSON; empty if the worker crashed.
-    News(String, f64),
 }
 
 /// The state of the worker.
@@ -93,10 +91,6 @@ impl ViolationSearch {
                 Job::Shrink
             }
             HuntMsg::Stop => return self.stop().then(String::new),
-            HuntMsg::News(report_json, now_ms) => {
-                self.receive(Report::parse(&report_json), now_ms);
-                return None;
-            }
         };
         self.catch = None;
         Some(Task::new(run, job).to_json())

@@ -103,7 +103,10 @@ impl RuleChange {
     pub fn search(self, current_family: Family) -> Result<(RandomSearch, u64), InputError> {
         let family = self.family(current_family);
         let search = if self.name == QUORUM {
-            RandomSearch::new(SearchCriteria::default(), 0).in_cluster(Some(self.apply(&Run::of(family))?))
+            RandomSearch::new(
+                SearchCriteria { cluster: Some(self.apply(&Run::of(family))?), ..SearchCriteria::default() },
+                0,
+            )
         } else {
             let change_name = Some(self.name.to_owned());
             RandomSearch::new(SearchCriteria { family: Some(family), off: change_name, ..SearchCriteria::default() }, 0)

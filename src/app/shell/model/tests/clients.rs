@@ -58,7 +58,7 @@ fn the_tutorials_stranded_entry_is_overwritten() {
     for action in ["Isolate", "Write here", "Crash"] {
         visit.use_card(Selected::Node(old), action);
     }
-    visit.send(Effect::Act(ClusterAction::HEAL));
+    visit.send(Effect::Act(ClusterAction::Heal));
     let (new, _) = visit.step_until(Sim::leader);
     visit.use_card(Selected::Node(new), "Write here");
     visit.use_card(Selected::Node(old), "Restart");

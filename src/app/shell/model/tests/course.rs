@@ -90,7 +90,7 @@ fn a_leader_that_forgets_its_own_vote_elects_a_second_one() {
     [
         Effect::Act(ClusterAction::Crash(node(1))).into(),
         restart(1),
-        Effect::Act(ClusterAction::HEAL).into(),
+        Effect::Act(ClusterAction::Heal).into(),
         time_out(3),
     ]
     .into_iter()
@@ -117,7 +117,7 @@ fn a_direct_write_counts_as_lost_only_once_it_is_overwritten() {
         visit.send(Effect::Act(ClusterAction::WriteHere(node(3))));
         wait(&mut visit);
         assert!(!visit.is_solved());
-        visit.send(Effect::Act(ClusterAction::HEAL));
+        visit.send(Effect::Act(ClusterAction::Heal));
         wait(&mut visit);
         assert_eq!(visit.is_solved(), is_isolated);
     }

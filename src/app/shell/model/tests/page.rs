@@ -326,7 +326,7 @@ fn after_a_partition_heals_the_narration_names_the_entries_that_the_old_leader_d
     visit.tick_until("another leader", |page| leader(page).is_some_and(|id| id != old));
     let new = leader(&visit.page).expect("a leader");
     visit.send(Effect::Act(ClusterAction::WriteHere(new)));
-    visit.send(Effect::Act(ClusterAction::HEAL));
+    visit.send(Effect::Act(ClusterAction::Heal));
     let told = |says: &str| {
         let says = says.to_owned();
         let brief = |session: &Session| narration(session, false).brief.plain(session.names());

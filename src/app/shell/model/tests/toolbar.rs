@@ -128,7 +128,7 @@ fn any_new_cluster_can_grow_to_the_limit() {
     for (family, seed) in Family::ALL.into_iter().flat_map(|family| (0..12).map(move |seed| (family, seed))) {
         let (nodes, network) = ([1, 2, 5, 19][seed % 4], Network::ALL[seed % 2]);
         let mut visit = Visit::new("");
-        visit.send(Effect::Begin(Box::new(cluster(family, nodes, network, seed as u64).into())));
+        visit.send(Effect::Begin(Box::new(cluster(family, nodes, network, seed as u64))));
         visit.press(&[
             ToolbarMsg::Use(NodeTool::OnNode(Tool::Timeout)),
             ToolbarMsg::Pick(ReplicaId(0)),

@@ -23,9 +23,9 @@ pub(crate) fn run_task(task: &Task, send_report: &mut dyn FnMut(Report)) -> Resu
     let family = run.protocol.family();
     match task.job.clone() {
         Job::Search { condition, off: disabled_rule, is_here: uses_current_cluster, seed } => {
-            let criteria =
-                SearchCriteria { family: Some(family), off: disabled_rule, condition, ..SearchCriteria::default() };
-            let mut random_search = RandomSearch::new(criteria, seed).in_cluster(uses_current_cluster.then_some(run));
+            let cluster = uses_current_cluster.then_some(run);
+            let criteria = SearchCriteria { cluster, family: Some(family), off: disabled_rule, condition };
+            let mut random_search = RandomSearch::new(criteria, seed);
             if let Some(found_run) = search(&mut random_search, u64::MAX, send_report) {
                 shrink(found_run, send_report);
             }
@@ -117,13 +117,7 @@ fn to_counterexample(found_run: &FoundRun) -> Counterexample {
         crate::label!("search-violated", property = property, headline = headline)
     });
     let (action_count, event_count) = (run.commands.len(), run.position);
-    Counterexample {
-        run: run.to_link(),
-        says: summary.unwrap_or_default(),
-        acts: action_count,
-        events: event_count,
-        needs: Vec::new(),
-    }
+    Counterexample { run: run.to_link(), says: summary.unwrap_or_default(), acts: action_count, events: event_count }
 }
 
 /// Runs the trials in slices, and reports the progress after each, until `advance` says that all are complete.

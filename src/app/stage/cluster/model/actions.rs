@@ -22,8 +22,8 @@ pub enum Selected {
     Link(ReplicaId, ReplicaId),
     /// A client, counted from 0.
     Client(u8),
-    /// The network partition, also known as `Selected::PARTITION`.
-    Water,
+    /// The network partition, also known as `Selected::Partition`.
+    Partition,
 }
 
 /// An action in the cluster view.
@@ -76,8 +76,8 @@ pub enum ClusterAction {
         is_held: bool,
     },
     Drop(FlightName),
-    /// Heals the partition. `ClusterAction::HEAL` is an alias.
-    Mend,
+    /// Heals the partition. `ClusterAction::Heal` is an alias.
+    Heal,
     Duplicate(FlightName),
 }
 
@@ -183,7 +183,7 @@ pub(crate) fn commands_for_client(session: &Session, action: ClusterAction, clie
             vec![Command::Drop { from, to, number: side_index, is_copy }]
         }
         ClusterAction::Duplicate(name) => duplicate(sim, name).into_iter().collect(),
-        ClusterAction::HEAL => vec![Command::Heal],
+        ClusterAction::Heal => vec![Command::Heal],
     }
 }
 

@@ -58,7 +58,7 @@ pub fn describe(session: &Session, subject: Selected) -> Option<Description> {
             let name = client(session, number)?.name;
             (name.clone(), name.into())
         }
-        Selected::PARTITION => {
+        Selected::Partition => {
             let sides = Some(partition_sides(sim)).filter(|sides| sides.len() > 1)?;
             // `water` is the sentence that lists the sides of a partition.
             (label!("page-heal-partition"), language().water(&sides))

@@ -243,7 +243,7 @@ fn partition_lines(layout: &SceneLayout, on_press: Option<&Callback<ClusterInput
     let onclick = on_press.map(|on_press| {
         on_press.reform(|event: MouseEvent| {
             event.stop_propagation();
-            ClusterInput::Select(Selected::PARTITION)
+            ClusterInput::Select(Selected::Partition)
         })
     });
     html! {

@@ -36,10 +36,10 @@ impl MessageProps {
     fn classes(&self, base_class: &'static str) -> Classes {
         let flight = &self.arrow.flight;
         let style_class = match flight.manner {
-            MessageStyle::REQUEST => "ask",
-            MessageStyle::RESPONSE => "answer",
-            MessageStyle::HEARTBEAT => "heartbeat",
-            MessageStyle::HEARTBEAT_RESPONSE => "heard",
+            MessageStyle::Request => "ask",
+            MessageStyle::Response => "answer",
+            MessageStyle::Heartbeat => "heartbeat",
+            MessageStyle::HeartbeatResponse => "heard",
         };
         classes!(
             base_class,

@@ -14,13 +14,13 @@ use std::rc::Rc;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum MessageStyle {
     /// A request, drawn solid.
-    Ask,
+    Request,
     /// A reply, drawn dashed.
-    Answer,
+    Response,
     /// A heartbeat.
-    Beat,
+    Heartbeat,
     /// A reply that reports nothing new.
-    Heard,
+    HeartbeatResponse,
 }
 
 /// A message between two nodes, or between a client and a node.
@@ -77,13 +77,13 @@ impl Flight {
     }
 
     pub(crate) fn carries_snapshot(&self) -> bool {
-        let name = if self.manner == MessageStyle::REQUEST { "InstallSnapshot" } else { "FetchSnapshot" };
+        let name = if self.manner == MessageStyle::Request { "InstallSnapshot" } else { "FetchSnapshot" };
         self.rpc_name() == name && !self.is_no
     }
 
     /// Whether it is a request that tells its receiver something, rather than asking for something.
     pub(crate) fn is_announcement(&self) -> bool {
-        self.manner == MessageStyle::REQUEST
+        self.manner == MessageStyle::Request
             && ["BeginQuorumEpoch", "EndQuorumEpoch", "TimeoutNow"].contains(&self.rpc_name())
     }
 
@@ -107,11 +107,11 @@ fn message_style(summary: &MessageSummary<AnyKind>) -> MessageStyle {
     let is_heartbeat_traffic = summary.traffic() == Traffic::HEARTBEATS;
     match summary.verdict {
         Verdict::REQUEST if is_heartbeat_traffic && summary.kind.rpc() == Some("AppendEntries") => {
-            MessageStyle::HEARTBEAT
+            MessageStyle::Heartbeat
         }
-        Verdict::REQUEST => MessageStyle::REQUEST,
-        Verdict::ACKNOWLEDGED if is_heartbeat_traffic => MessageStyle::HEARTBEAT_RESPONSE,
-        _ => MessageStyle::RESPONSE,
+        Verdict::REQUEST => MessageStyle::Request,
+        Verdict::ACKNOWLEDGED if is_heartbeat_traffic => MessageStyle::HeartbeatResponse,
+        _ => MessageStyle::Response,
     }
 }
 

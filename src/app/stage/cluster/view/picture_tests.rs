@@ -123,7 +123,7 @@ fn one_message_has_words_and_the_key_explains_every_mark() {
             let shows_records = arrows
                 .arrows
                 .iter()
-                .any(|arrow| arrow.flight.manner == MessageStyle::RESPONSE && !arrow.mark.text.is_empty());
+                .any(|arrow| arrow.flight.manner == MessageStyle::Response && !arrow.mark.text.is_empty());
             *labelled += usize::from(is_just_sent && (labels == 1 || shows_records));
             let key = Key::new(&scene, &arrows).items(false);
             let mut marks = arrows.arrows.iter().filter_map(|arrow| Symbol::of(arrow));

@@ -10,13 +10,12 @@ use crate::app::stage::cluster::view::narrated::NarratedMessages;
 use crate::label;
 use crate::lesson::beat::Beat;
 use crate::lesson::unit::Unit;
-use crate::lesson::{Course, Lesson, LessonStart, LessonWording, Origin, StudentResponse};
+use crate::lesson::{Course, Lesson, LessonWording, Origin, StudentResponse};
 use crate::session::Session;
 
 /// A message for the lesson player.
 #[derive(Clone, Debug)]
 pub enum LessonMsg {
-    Begin(Box<(Lesson, LessonWording)>, LessonStart),
     /// The requested lesson does not exist or failed to load.
     Missing,
     /// Answers or skips the question.

@@ -25,10 +25,10 @@ pub fn possible_actions(session: &Session, subject: Selected) -> Vec<Offer<Clust
         Selected::Node(id) => node_actions(session, id),
         Selected::Message(name) => message_actions(session.sim(), name),
         Selected::Client(number) if client(session, number).is_some() => client_actions(session, number),
-        Selected::PARTITION if partition_sides(session.sim()).len() > 1 => {
-            vec![offer("page-heal-partition", 'M', ClusterAction::HEAL)]
+        Selected::Partition if partition_sides(session.sim()).len() > 1 => {
+            vec![offer("page-heal-partition", 'M', ClusterAction::Heal)]
         }
-        Selected::Client(_) | Selected::PARTITION | Selected::Entry(_) | Selected::EntryOn(..) | Selected::Link(..) => {
+        Selected::Client(_) | Selected::Partition | Selected::Entry(_) | Selected::EntryOn(..) | Selected::Link(..) => {
             Vec::new()
         }
     }

@@ -5,8 +5,6 @@
 //! rest of the page uses [`Overlay`] instead. This file converts between them. Other programs can assign the public
 //! field `ViewState::panel`, so the open overlay has to be stored there whenever `Panel` has a variant for it.
 
-#![expect(clippy::disallowed_types, clippy::disallowed_fields, reason = "`ViewState::panel` is a released field")]
-
 use super::ending::Ending;
 use super::live_question::LiveQuestion;
 use crate::app::common::model::route::Screen;

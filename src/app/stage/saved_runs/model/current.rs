@@ -55,12 +55,9 @@ pub enum RunsMsg {
     /// Continues or cancels a long replay.
     Answer(bool),
     /// Starts a new run.
-    #[expect(deprecated, reason = "a released signature")]
-    Begin(Box<scenario::Record>),
+    Begin(Box<scenario::Run>),
     /// Returns to the user's own run, or to the previous one.
     Back,
-    /// Opens a saved run by its index in the list.
-    Earlier(usize),
     /// Opens a saved run by its id.
     OpenSaved(String),
     /// Deletes a saved run by its id.
@@ -224,12 +221,8 @@ impl Runs {
             RunsMsg::Address(fragment) => self.open_fragment(&fragment, environment),
             RunsMsg::Given(text) => self.open_text(&text, environment),
             RunsMsg::Answer(should_continue) => self.confirm_replay(should_continue, environment),
-            RunsMsg::Begin(record) => Some(self.start((*record).into(), environment)),
+            RunsMsg::Begin(run) => Some(self.start(*run, environment)),
             RunsMsg::Back => self.go_back(environment),
-            RunsMsg::Earlier(index) => {
-                let run = self.saved(environment).into_iter().nth(index)?;
-                self.update(RunsMsg::OpenSaved(run.id), environment)
-            }
             RunsMsg::OpenSaved(id) => self.open_saved(store::load(&id, environment)?, Source::Given, environment),
             RunsMsg::DeleteSaved(id) => {
                 if !store::delete(&id, environment) {

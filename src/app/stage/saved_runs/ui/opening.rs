@@ -39,9 +39,8 @@ pub fn replay_progress(
 /// Shows why a link is invalid. No other run is shown instead.
 pub fn bad_link(error: &LinkError, has_previous_run: bool, send: &Callback<RunsMsg>) -> Html {
     let (heading, explanation) = language().bad_link(error);
-    #[expect(deprecated, reason = "the released message holds a `Record`")]
     let start_default_run =
-        send.reform(|_: MouseEvent| RunsMsg::Begin(Box::new(crate::scenario::Record::newcomer().into_new_run())));
+        send.reform(|_: MouseEvent| RunsMsg::Begin(Box::new(crate::scenario::Run::newcomer().into_new_run())));
     html! {
         <div role="alert">
             <h1 class="headline" tabindex="-1">{ heading }</h1>

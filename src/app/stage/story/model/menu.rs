@@ -58,7 +58,7 @@ pub fn menu(run: RunContext<'_>, session: &Session, vocabulary: Vocabulary) -> O
         // must step down when they meet.
         let can_heal = is_partitioned(session) && vocabulary >= Vocabulary::Terms;
         let actions =
-            actions_on_node.into_iter().chain(can_heal.then_some(("page-heal-partition", ClusterAction::HEAL)));
+            actions_on_node.into_iter().chain(can_heal.then_some(("page-heal-partition", ClusterAction::Heal)));
         actions
             .map(|(label_id, action)| (label_id, commands(session, action)))
             .filter(|(_, commands)| !commands.is_empty() && run.allows(commands))

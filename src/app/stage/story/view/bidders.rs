@@ -113,7 +113,7 @@ fn answered_bids(session: &Session) -> Vec<(Bid, ReplicaId, u64)> {
 /// user cannot select it (`name`) or tamper with it (`is_touched`), and it is never a rejection (`is_no`).
 fn flight(bid: Bid, node: ReplicaId, style: MessageStyle, sent_us: u64, vocabulary: Vocabulary) -> Flight {
     let mut endpoints = [(client_id(bid.bidder as u8), bidder_name(bid.bidder)), (node, node_name(node, vocabulary))];
-    let text = if style == MessageStyle::REQUEST {
+    let text = if style == MessageStyle::Request {
         label!("story-arrow-bid", price = price(bid.value))
     } else {
         endpoints.reverse();
@@ -131,7 +131,7 @@ fn flight(bid: Bid, node: ReplicaId, style: MessageStyle, sent_us: u64, vocabula
         says: text,
         is_touched: false,
         // A bid is drawn as data.
-        entries: Vec::from_iter((style == MessageStyle::REQUEST).then_some(NO_TERM)),
+        entries: Vec::from_iter((style == MessageStyle::Request).then_some(NO_TERM)),
         term: NO_TERM,
         flight_us: (sent_us, sent_us + BID_LATENCY_US),
         is_no: false,
@@ -149,10 +149,10 @@ pub fn bid_flights(session: &Session, vocabulary: Vocabulary) -> Vec<Flight> {
     let travelling_bids =
         bids(session).into_iter().filter(|bid| (now_us..=now_us + BID_LATENCY_US).contains(&bid.at_us));
     let requests = travelling_bids
-        .map(|bid| flight(bid, bid.node, MessageStyle::REQUEST, bid.at_us.saturating_sub(BID_LATENCY_US), vocabulary));
+        .map(|bid| flight(bid, bid.node, MessageStyle::Request, bid.at_us.saturating_sub(BID_LATENCY_US), vocabulary));
     let answers = answered_bids(session).into_iter();
     requests
-        .chain(answers.map(|(bid, node, at_us)| flight(bid, node, MessageStyle::RESPONSE, at_us, vocabulary)))
+        .chain(answers.map(|(bid, node, at_us)| flight(bid, node, MessageStyle::Response, at_us, vocabulary)))
         .collect()
 }
 

@@ -26,14 +26,14 @@ fn arrow_text(flight: &Flight, vocabulary: Vocabulary) -> Option<String> {
     let (required_vocabulary, text) = match flight.manner {
         _ if is_rejection && is_vote => (Vocabulary::Votes, format!("\n✗ {}", label!("arrow-no-vote"))),
         _ if is_rejection => (Vocabulary::Votes, format!("\n✗ {}", label!("arrow-rejected"))),
-        MessageStyle::HEARTBEAT_RESPONSE => return None,
+        MessageStyle::HeartbeatResponse => return None,
         _ if client_number(flight.from).is_some() => (Vocabulary::Server, label!("story-arrow-write")),
         _ if client_number(flight.to).is_some() => (Vocabulary::Server, format!("\n✓ {}", label!("story-arrow-saved"))),
-        MessageStyle::HEARTBEAT => (Vocabulary::Heartbeats, label!("arrow-heartbeat")),
-        MessageStyle::REQUEST if is_vote => (Vocabulary::Votes, label!("arrow-vote-request")),
-        MessageStyle::RESPONSE if is_vote => (Vocabulary::Votes, format!("\n✓ {}", label!("arrow-vote"))),
-        MessageStyle::REQUEST => (Vocabulary::Backups, label!("story-arrow-copy")),
-        MessageStyle::RESPONSE => (Vocabulary::Confirmations, format!("\n✓ {}", label!("story-arrow-confirmed"))),
+        MessageStyle::Heartbeat => (Vocabulary::Heartbeats, label!("arrow-heartbeat")),
+        MessageStyle::Request if is_vote => (Vocabulary::Votes, label!("arrow-vote-request")),
+        MessageStyle::Response if is_vote => (Vocabulary::Votes, format!("\n✓ {}", label!("arrow-vote"))),
+        MessageStyle::Request => (Vocabulary::Backups, label!("story-arrow-copy")),
+        MessageStyle::Response => (Vocabulary::Confirmations, format!("\n✓ {}", label!("story-arrow-confirmed"))),
     };
     (vocabulary >= required_vocabulary).then_some(text)
 }
@@ -87,7 +87,7 @@ impl SceneSimplifier {
         let Scene { nodes, observers, flights, groups, links, client, .. } = scene;
         // A heartbeat is hidden if its link has a more important message.
         let is_hidden = |flight: &Flight| {
-            flight.manner == MessageStyle::HEARTBEAT
+            flight.manner == MessageStyle::Heartbeat
                 && flights.iter().any(|other| !other.is_quiet && (other.from, other.to) == (flight.from, flight.to))
         };
         let visible_flights = flights.iter().filter(|flight| !is_hidden(flight));

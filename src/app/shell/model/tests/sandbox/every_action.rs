@@ -71,7 +71,7 @@ fn fault_of(sandbox: &mut Sandbox, label: &str, act: impl FnOnce(&mut Sandbox)) 
 fn every_action_on_a_card_acts_respects_the_walls_and_is_one_step() {
     let mut faults = Vec::new();
     for mut sandbox in Family::ALL.into_iter().flat_map(|family| [healthy(family), troubled(family)]) {
-        let others = [Selected::Client(0), Selected::PARTITION, Selected::Link(ReplicaId(0), ReplicaId(1))];
+        let others = [Selected::Client(0), Selected::Partition, Selected::Link(ReplicaId(0), ReplicaId(1))];
         for subject in sandbox.sim().ids().map(Selected::Node).chain(messages(sandbox.sim())).chain(others) {
             for (label, effect) in card_actions(&mut sandbox, subject) {
                 faults.extend(fault_of(&mut sandbox, &label, |sandbox| _ = sandbox.visit.send(effect)));

@@ -43,7 +43,7 @@ impl LabelText {
             (Some((_sign, outcome)), _) => outcome.to_owned(),
             _ if name == title => String::new(),
             (_, Some(node)) => format!("{} {}", node.term_word, flight.term),
-            _ if flight.manner == MessageStyle::HEARTBEAT => label!("arrow-heartbeat"),
+            _ if flight.manner == MessageStyle::Heartbeat => label!("arrow-heartbeat"),
             _ => String::new(),
         };
         // A response to a client belongs to no RPC.
@@ -56,8 +56,8 @@ impl LabelText {
     pub fn for_lesson(flight: &Flight, scene: &Scene) -> Self {
         let text = Self::new(flight, scene);
         match flight.manner {
-            MessageStyle::HEARTBEAT => Self { name: label!("arrow-heartbeat"), detail: String::new(), ..text },
-            MessageStyle::REQUEST => Self { detail: String::new(), ..text },
+            MessageStyle::Heartbeat => Self { name: label!("arrow-heartbeat"), detail: String::new(), ..text },
+            MessageStyle::Request => Self { detail: String::new(), ..text },
             _ if text.name.is_empty() => text,
             _ => Self { name: label!("mark-response-to", rpc = text.name.as_str()), ..text },
         }

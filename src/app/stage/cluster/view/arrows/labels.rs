@@ -200,7 +200,7 @@ pub(super) fn add_labels(arrows: &mut [Arrow], scene: &Scene, layout: &SceneLayo
             || text.wall.is_some()
             || attention.labels_clients && client_number(flight.from).or_else(|| client_number(flight.to)).is_some();
         // A Fetch response already reads "4 records". With "Fetch" beside that, it would look like the request.
-        let shows_records = flight.manner == MessageStyle::RESPONSE && !labeller.arrows[*index].mark.text.is_empty();
+        let shows_records = flight.manner == MessageStyle::Response && !labeller.arrows[*index].mark.text.is_empty();
         let is_wanted = is_needed || *index == current_index && !shows_records;
         if is_chosen(flight) {
             labeller.attach(&text.long_and_short(), &[*index], Hidden::Itself);

@@ -28,8 +28,8 @@ fn mark_kind(Arrow { flight, emphasis, .. }: &Arrow, is_electing: bool) -> Optio
         _ if !flight.entries.is_empty() || flight.carries_snapshot() => MarkKind::Entries,
         // KRaft's nodes keep fetching during an election, and those messages must not look like votes.
         _ if is_electing && flight.is_quiet && *emphasis == Emphasis::Normal => return None,
-        MessageStyle::HEARTBEAT => MarkKind::Heartbeat,
-        MessageStyle::REQUEST => MarkKind::Request,
+        MessageStyle::Heartbeat => MarkKind::Heartbeat,
+        MessageStyle::Request => MarkKind::Request,
         // A client may be told that the outcome is unknown, and an imported log may not record it.
         _ if flight.says.contains("\n✗") => MarkKind::No,
         _ if flight.says.contains("\n✓") => MarkKind::Yes,

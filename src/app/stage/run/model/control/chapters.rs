@@ -41,7 +41,6 @@ impl RunControl<'_> {
         }
         self.view_state.close();
         match msg {
-            LessonMsg::Begin(lesson_and_wording, start) => self.begin_unit((*lesson_and_wording).into(), start),
             LessonMsg::Missing => *self.notice = Some(Notice::NoLesson),
             LessonMsg::Guess(response) => {
                 let Some(course) = &mut self.lesson_player.course else { return };

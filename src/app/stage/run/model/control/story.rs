@@ -79,7 +79,7 @@ impl RunControl<'_> {
         // Leave the protocol view.
         self.view_state.is_close = false;
         let opens_menu =
-            matches!(self.view_state.chosen, Some(Selected::Node(_) | Selected::Client(_) | Selected::PARTITION));
+            matches!(self.view_state.chosen, Some(Selected::Node(_) | Selected::Client(_) | Selected::Partition));
         // The student wants to act, so finish what is still playing: the introduction, and a travelling bid.
         if opens_menu && self.lesson_player.has_task() {
             if self.lesson_player.unfinished_passage().is_some() {

@@ -70,7 +70,7 @@ impl RunControl<'_> {
             }
             (ToolbarMsg::Pick(node), Some(NodeTool::OnNode(kind))) => return self.use_on_node(kind, node, environment),
             (ToolbarMsg::Heal, _) if acts_on_picture => return self.perform_actions(heal_all(sim), environment),
-            (ToolbarMsg::Heal, _) => ClusterAction::HEAL,
+            (ToolbarMsg::Heal, _) => ClusterAction::Heal,
             (ToolbarMsg::AddNode | ToolbarMsg::AddSpareNode, _) if self.context().challenge_attempt().is_some() => {
                 return self.refuse(label!("challenge-not-allowed"));
             }

@@ -37,7 +37,7 @@ struct StoredFork {
     from: u32,
     step: u64,
     at_us: u64,
-    command: v1::CurrentCommand,
+    command: v1::Command,
 }
 
 fn invalid_branches(code: Code, reason: &str) -> LinkError {

@@ -19,18 +19,13 @@ const TAB_RUN_ID_KEY: &str = "run";
 
 /// A row in the list of saved runs.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
-#[allow(deprecated, clippy::disallowed_fields, reason = "`record` is a released field that derived code uses")]
 pub struct SavedRun {
     pub id: String,
-    /// The current branch; `None` if this version cannot read the entry, or the run uses a feature that `Record` cannot
-    /// hold.
-    pub record: Option<crate::scenario::Record>,
     /// The current branch; `None` if this version cannot read the entry.
-    pub(crate) run: Option<Run>,
+    pub run: Option<Run>,
     pub branches: usize,
     /// When it was last saved, in milliseconds since 1970, if that is known.
-    pub(crate) saved_ms: Option<u64>,
+    pub saved_ms: Option<u64>,
 }
 
 /// Connects a run in memory to its entry. The default is a run that has never been saved.
@@ -182,7 +177,6 @@ pub fn list(environment: &dyn PageEnvironment) -> Vec<SavedRun> {
         SavedRun {
             saved_ms: entries::saved_ms(&id, environment),
             id,
-            record: run.clone().and_then(|run| run.try_into().ok()),
             run,
             branches: encoded_run.as_ref().map_or(0, EncodedRun::branch_count),
         }

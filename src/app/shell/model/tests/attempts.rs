@@ -150,7 +150,7 @@ fn a_goal_keeps_its_note_and_its_attempt() {
     ];
     for leave_and_return in returns {
         leave_and_return(&mut tab);
-        let card = card(tab.page().context(), &tab.page().narration().unwrap()).unwrap();
+        let card = card(tab.page().context(), &tab.page().source().narration().unwrap()).unwrap();
         assert_eq!((card.note.as_ref(), card.question.is_some()), (Some(&note.text), true));
         assert_eq!((tab.url(), &tab.moment()), (link.as_str(), &attempt));
     }
@@ -180,7 +180,7 @@ fn a_solved_attempt_that_is_a_saved_run_opens_in_its_lesson_but_counts_for_no_ne
 #[test]
 fn a_resumed_attempt_can_be_started_again() {
     let retries = |tab: &BrowserTab| -> Vec<Effect> {
-        let card = card(tab.page().context(), &tab.page().narration().unwrap()).unwrap();
+        let card = card(tab.page().context(), &tab.page().source().narration().unwrap()).unwrap();
         card.buttons.into_iter().filter(|button| button.text == "Try again").map(|button| button.effect).collect()
     };
     let goal = format!("?goal=no-majority#{}", super::tab::run_link(2));

@@ -66,7 +66,7 @@ fn a_delivery_by_hand_gets_a_callout_also_while_playing() {
     visit.send(time_out(1));
     visit.deliver_to(2);
     assert_eq!(visit.quotation(), "Node 2: “Node 1 gets my vote. Its log is as up-to-date as mine: both are empty.”");
-    assert!(visit.page.narration().unwrap().line().is_empty());
+    assert!(visit.page.source().narration().unwrap().line().is_empty());
     visit.send(PLAY);
     assert_eq!(visit.outcome(), None);
     visit.deliver_to(3);

@@ -88,7 +88,7 @@ fn a_setting_either_solves_its_challenge_or_has_a_reason_of_its_own() {
                 let mut visit = open(unit, chapter, is_follow_up, variant).unwrap();
                 visit.send(Effect::Challenge(ChallengeMsg::ChooseSetting(index)));
                 visit.send(FORWARD);
-                let headline = visit.page.narration().unwrap().headline.plain(&[]);
+                let headline = visit.page.source().narration().unwrap().headline.plain(&[]);
                 println!("{} | {} | {headline} | {reason}", unit.lesson.name, wording.settings[index]);
                 assert_eq!(visit.is_solved(), reason.is_empty());
                 assert!(reason.is_empty() || visit.card().text.plain(&[]) == *reason);

@@ -138,7 +138,7 @@ fn elections_are_impossible_without_a_majority_even_if_the_old_leader_still_runs
 fn the_main_button_alone_leads_through_every_chapter_to_the_challenge() {
     let wording: serde_json::Value =
         serde_json::from_str(&std::fs::read_to_string("lessons/en.json").unwrap()).unwrap();
-    let card = |tab: &BrowserTab| tab.page().source().chapter_card(&tab.page().narration().unwrap()).unwrap();
+    let card = |tab: &BrowserTab| tab.page().source().chapter_card(&tab.page().source().narration().unwrap()).unwrap();
     for unit in UNITS.iter().filter(|unit| !unit.lesson.chapters.is_empty()) {
         let name = &unit.lesson.name;
         let mut tab = BrowserTab::with_reduced_motion(&format!("?lesson={name}"));

@@ -41,7 +41,7 @@ fn session(visit: &Visit) -> &Session {
 }
 
 fn headline(visit: &Visit) -> String {
-    visit.page.narration().unwrap().headline.plain(&[])
+    visit.page.source().narration().unwrap().headline.plain(&[])
 }
 
 fn step(visit: &mut Visit) -> u64 {

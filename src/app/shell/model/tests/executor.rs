@@ -131,7 +131,7 @@ fn the_line_beside_the_executor_describes_only_the_task_that_has_just_run() {
     let mut lines = Vec::new();
     while tab.page().session().unwrap().leader().is_none() {
         tab.send(Effect::RunNextTask(node));
-        lines.push(tab.page().narration().unwrap().full.plain(&[]));
+        lines.push(tab.page().source().narration().unwrap().full.plain(&[]));
     }
     assert!(lines.iter().all(|line| line.starts_with("Node 1 runs ") && !line.contains("Event ")), "{lines:#?}");
     assert!(lines.contains(&"Node 1 runs poll-state. It sends 4 messages.".to_owned()), "{lines:#?}");

@@ -130,7 +130,7 @@ fn the_deciding_vote_can_be_changed_after_going_back_to_its_step() {
     for action in ["Rewind", "Drop"] {
         visit.send(visit.inspection().actions.into_iter().find(|offer| offer.text == action).unwrap().effect);
     }
-    assert_eq!(visit.page.narration().unwrap().headline.plain(&[]), "Node 2 is a candidate with 1 vote.");
+    assert_eq!(visit.page.source().narration().unwrap().headline.plain(&[]), "Node 2 is a candidate with 1 vote.");
     visit.deliver(&[(2, 5), (5, 2), (4, 2)]);
     assert_eq!(
         visit.event_names()[5..],

@@ -37,7 +37,7 @@ impl BrowserTab {
     }
 
     fn slide(&self) -> Card {
-        card(self.page().context(), &self.page().narration().unwrap())
+        card(self.page().context(), &self.page().source().narration().unwrap())
             .unwrap()
             .for_presentation(self.page().look.hides_prose)
     }

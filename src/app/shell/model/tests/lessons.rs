@@ -97,7 +97,7 @@ impl Visit {
     }
 
     pub(super) fn card(&self) -> Card {
-        card(self.page.context(), &self.page.narration().unwrap()).unwrap()
+        card(self.page.context(), &self.page.source().narration().unwrap()).unwrap()
     }
 
     pub(super) fn record(&self) -> StudentRecord {

@@ -14,7 +14,7 @@ const FRAME_MS: f64 = 250.0;
 
 /// The sentence on the card; empty between two sentences.
 pub fn sentence(tab: &BrowserTab) -> String {
-    let card = tab.page().source().chapter_card(&tab.page().narration().unwrap()).unwrap();
+    let card = tab.page().source().chapter_card(&tab.page().source().narration().unwrap()).unwrap();
     let beat = card.beat.unwrap_or_default();
     [beat.text_before.plain(&[]), beat.highlighted_phrase, beat.text_after.plain(&[])].concat()
 }

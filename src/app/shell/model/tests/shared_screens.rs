@@ -77,7 +77,7 @@ fn screen(tab: &BrowserTab) -> Vec<(&'static str, String)> {
         ("picture", format!("{:?}", page.scene)),
         ("receipt", format!("{:?}", source.request_receipt())),
         ("callout", format!("{:?}", page.callout)),
-        ("headline", page.narration().unwrap().headline.plain(&[])),
+        ("headline", page.source().narration().unwrap().headline.plain(&[])),
         ("comparison", format!("{:?}", (page.compared_scene(), source.side_headlines(), source.differences()))),
     ]
 }

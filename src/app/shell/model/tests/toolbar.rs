@@ -41,7 +41,7 @@ impl Visit {
     }
 
     fn headline(&self) -> String {
-        self.page.narration().unwrap().headline.plain(&[])
+        self.page.source().narration().unwrap().headline.plain(&[])
     }
 }
 
@@ -103,7 +103,7 @@ fn add_node_leaves_the_past_unchanged() {
         let (mut visit, _) = elected(family);
         visit.commit_write();
         let (position, before) = (visit.session().position(), visit.session().digests().protocol);
-        let past = (visit.page.narration(), visit.page.scene.clone());
+        let past = (visit.page.source().narration(), visit.page.scene.clone());
         visit.press(&[ToolbarMsg::AddNode, ToolbarMsg::DeliverAll]);
         visit.watch();
         assert_eq!((visit.session().sim().voters().all().len(), visit.page.context().toolbar_hint()), (6, None));
@@ -115,7 +115,7 @@ fn add_node_leaves_the_past_unchanged() {
         visit.send(Effect::Playback(TimeMsg::GoToStep(position)));
         assert_eq!((visit.session().sim().replicas(), visit.session().digests().protocol), (5, before));
         assert_eq!(visit.page.scene, past.1);
-        assert_eq!(visit.page.narration().map(|panel| panel.headline), past.0.map(|panel| panel.headline));
+        assert_eq!(visit.page.source().narration().map(|panel| panel.headline), past.0.map(|panel| panel.headline));
         for _ in 0..2 {
             visit.send(Effect::Branches(BranchMsg::Undo));
         }

@@ -33,8 +33,8 @@ fn screen(session: &Session, node: ReplicaId) -> Vec<String> {
     let parts: [&dyn std::fmt::Debug; 7] = [
         &page.scene,
         &page.source().badges(Side::Main),
-        &page.narration(),
-        &page.timeline(),
+        &page.source().narration(),
+        &page.source().timeline().map(|timeline| timeline.leaders),
         &events,
         &contents.table,
         &card,
@@ -155,7 +155,7 @@ fn step_and_back_move_by_one_event_of_the_node_and_follow_a_new_branch() {
             _ => None,
         });
         assert!(page.scene.as_ref().unwrap().flights.iter().map(|flight| (flight.from, flight.to)).eq(messages));
-        assert!(page.narration().unwrap().brief.plain(&[]).contains("ode 2"));
+        assert!(page.source().narration().unwrap().brief.plain(&[]).contains("ode 2"));
     }
     for seed in 0..20 {
         let (random, node) = (&mut Random::new(seed), ReplicaId(0));

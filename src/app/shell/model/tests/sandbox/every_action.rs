@@ -44,7 +44,7 @@ fn card_actions(sandbox: &mut Sandbox, subject: Selected) -> Vec<(String, Effect
 }
 
 fn line_below_headline(sandbox: &Sandbox) -> String {
-    let narration = sandbox.visit.page.narration().unwrap();
+    let narration = sandbox.visit.page.source().narration().unwrap();
     if narration.brief.is_empty() { narration.full } else { narration.brief }.plain(&[])
 }
 

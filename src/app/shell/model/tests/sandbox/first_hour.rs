@@ -116,7 +116,7 @@ impl Sandbox {
     /// Each text around the picture, with the name of its place. `start` is the position before the press.
     fn texts(&self, start: u64) -> Vec<(&'static str, String)> {
         let (page, session) = (&self.visit.page, self.session());
-        let narration = page.narration().unwrap();
+        let narration = page.source().narration().unwrap();
         let mut texts = vec![("headline", narration.headline.plain(&[])), ("sentence", narration.line().plain(&[]))];
         texts.extend(page.source().differences().into_iter().map(|text| ("option", text)));
         texts.extend(page.callout.as_ref().map(|callout| ("callout", Callout::quotation(callout))));

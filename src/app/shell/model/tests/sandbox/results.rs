@@ -36,12 +36,12 @@ impl Sandbox {
     }
 
     pub(super) fn headline(&self) -> String {
-        self.visit.page.narration().unwrap().headline.plain(&[])
+        self.visit.page.source().narration().unwrap().headline.plain(&[])
     }
 
     /// The sentence below the headline.
     pub(super) fn line(&self) -> String {
-        self.visit.page.narration().unwrap().line().plain(&[])
+        self.visit.page.source().narration().unwrap().line().plain(&[])
     }
 
     /// The headline and the sentence below it.

@@ -93,7 +93,7 @@ fn watching_the_past_of_a_question_shows_no_answer() {
             let page = &recipient.visit.page;
             assert!(page.context().withholds_controls() && page.callout.is_none());
             assert!(page.source().steps().is_none() && page.source().request_receipt().is_none());
-            assert!(page.source().chapter_card(&page.narration().unwrap()).is_some());
+            assert!(page.source().chapter_card(&page.source().narration().unwrap()).is_some());
         }
     }
     assert!(recipient.visit.page.context().question().is_some());
@@ -119,11 +119,11 @@ fn a_move_that_changes_no_node_is_described_while_playback_rests_at_it() {
     let mut sandbox = Sandbox::elected(Family::PAPER);
     sandbox.click("Write, Drop all");
     let end = sandbox.session().position();
-    let description = sandbox.visit.page.narration().unwrap().brief;
+    let description = sandbox.visit.page.source().narration().unwrap().brief;
     sandbox.go_to(0);
     sandbox.visit.send(PLAY_PAUSE);
     shown_ms(&mut sandbox, end);
-    assert_eq!(sandbox.visit.page.narration().unwrap().brief, description);
+    assert_eq!(sandbox.visit.page.source().narration().unwrap().brief, description);
 }
 
 #[test]

@@ -5,6 +5,7 @@ use crate::app::common::model::test_storage::Origin;
 use crate::app::panels::documents::model::state::DocumentMsg;
 use crate::app::panels::walkthrough::model::editor::AuthorMsg;
 use crate::app::places::practice::model::Progress;
+use crate::app::shell::model::page::Page;
 use crate::app::shell::model::tests::Visit;
 use crate::app::stage::run::model::lesson_player::finished_lessons;
 use crate::app::stage::run::model::view_state::Overlay;
@@ -22,7 +23,7 @@ fn upgraded_tab() -> Visit {
     let mut tab = Visit::with(&Origin::default());
     tab.browser.local = Origin::new(area("localStorage").into());
     tab.browser.session = Origin::new(area("sessionStorage").into());
-    tab.page = crate::page::Page::new("", &mut tab.browser);
+    tab.page = Page::new("", &mut tab.browser);
     tab
 }
 

@@ -69,7 +69,7 @@ const EXACT: [&str; 12] = [
 /// The only modules that may name a protocol, including their children: its own folder, the two protocol enums, and
 /// the code that exists once per protocol, such as its part of the record, its section of the catalogue and its
 /// settings in the form. All other code uses the enums.
-const NAMES_PROTOCOLS: [&[&str]; 19] = [
+const NAMES_PROTOCOLS: [&[&str]; 20] = [
     &["raft", "changes"],
     &["experiment", "design"],
     &["raft", "kraft"],
@@ -90,6 +90,8 @@ const NAMES_PROTOCOLS: [&[&str]; 19] = [
     &["text", "catalogue", "classic"],
     &["app", "panels", "new_cluster", "model", "settings"],
     &["app", "common", "view", "options"],
+    // It checks the node table against each protocol's own state.
+    &["app", "shell", "model", "tests", "protocol_view", "panels"],
 ];
 
 /// The files that declare the protocols' modules.
@@ -449,7 +451,7 @@ fn files_in(folders: &[&str]) -> Files {
         }
         (parts, fs::read_to_string(&path).expect("a source"))
     };
-    all.into_iter().map(file).filter(|(parts, _)| parts != &["lib"]).collect()
+    all.into_iter().map(file).filter(|(parts, _)| parts != &["lib"] && parts != &["compat"]).collect()
 }
 
 #[test]

@@ -13,7 +13,7 @@ use crate::app::stage::run::model::lesson_player::{ChallengeMsg, LessonMsg};
 use crate::lesson::StudentResponse;
 
 fn reload(visit: &mut Visit, name: &str, chapter: usize) {
-    visit.page = Page::new("", &mut visit.browser);
+    visit.return_without_link();
     visit.begin(name, chapter, 0);
 }
 

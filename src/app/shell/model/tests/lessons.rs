@@ -310,7 +310,7 @@ fn a_shown_solution_is_seen_but_not_solved_and_a_retry_has_another_seed() {
 fn an_attempt_continues_after_a_reload() {
     let mut visit = Visit::at_challenge("who-leads");
     [Effect::Challenge(ChallengeMsg::Retry).into(), restart(1), restart(2)].into_iter().for_each(|msg| visit.play(msg));
-    visit.page = crate::app::shell::model::page::Page::new("", &mut visit.browser);
+    visit.return_without_link();
     visit.begin("who-leads", 0, 0);
     assert_eq!(visit.card().question.unwrap(), "Make node 1 the leader.");
     visit.play(time_out(1));

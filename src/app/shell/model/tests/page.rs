@@ -262,10 +262,10 @@ fn actions_do_not_change_the_run_while_an_imported_log_is_open() {
 #[test]
 fn play_continues_a_lesson_to_its_next_chapter() {
     let mut visit = Visit::new("");
-    visit.start_lesson("two-leaders", LessonStart::default());
+    visit.open_question("two-leaders", 0, 0);
     let at = |page: &Page| page.school.course().map(|course| (course.place().0, course.stage(), course.outcome()));
     visit.send(Effect::Lesson(LessonMsg::Guess(StudentResponse::Choice(2))));
-    visit.tick_until("the answer", |page| !page.time.is_going());
+    visit.finish_reading();
     let two = StudentResponse::Choice(2);
     assert_eq!(at(&visit.page), Some((0, Stage::Shown(two), (Some(two), true))));
     visit.send(Effect::Playback(TimeMsg::Step { is_event: false }));
@@ -280,10 +280,11 @@ fn play_continues_a_lesson_to_its_next_chapter() {
 #[test]
 fn play_after_a_pause_leads_to_the_same_chapter() {
     let mut visit = Visit::new("");
-    visit.start_lesson("two-leaders", LessonStart::default());
+    visit.open_question("two-leaders", 0, 0);
     visit.send(Effect::Lesson(LessonMsg::Guess(StudentResponse::Choice(2))));
-    visit.tick_until("the answer", |page| !page.time.is_going());
-    visit.send(Effect::Lesson(LessonMsg::Next));
+    visit.finish_reading();
+    visit.send(Effect::Playback(TimeMsg::PlayPause));
+    assert!(visit.page.time.is_going() && visit.course().chapter_index() == 1);
     visit.send(Effect::Playback(TimeMsg::PlayPause));
     assert!(!visit.page.time.is_going(), "it is paused on the way");
     visit.send(Effect::Playback(TimeMsg::PlayPause));
@@ -348,8 +349,8 @@ fn a_played_lesson_shows_the_answers_that_its_runs_produce() {
         visit.start_lesson(name, LessonStart::default());
         while let Some(course) = visit.page.school.course() {
             let chapter = course.place().0;
-            let truth = course.answer(chapter).filter(|_| matches!(course.stage(), Stage::Shown(_)));
-            if let Some(truth) = truth {
+            let shows_answer = matches!(course.stage(), Stage::Shown(_)) && !course.is_at_follow_up();
+            if shows_answer && let Some(truth) = course.answer(chapter) {
                 assert_eq!(course.outcome().0, Some(truth), "{name:?}, chapter {chapter}");
                 answers += 1;
             }
@@ -364,7 +365,7 @@ fn a_played_lesson_shows_the_answers_that_its_runs_produce() {
 #[test]
 fn a_new_cluster_does_not_offer_the_previous_lesson_for_sharing() {
     let mut visit = Visit::new("");
-    visit.start_lesson("two-leaders", LessonStart::default());
+    visit.open_question("two-leaders", 0, 0);
     visit.send(Effect::Lesson(LessonMsg::Leave));
     assert!(visit.page.school.latest().is_some(), "its run is still there");
     visit.send(begin_run(Run::newcomer()));

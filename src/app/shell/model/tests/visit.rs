@@ -58,6 +58,20 @@ impl Visit {
         self.settle();
     }
 
+    /// Loads the page in the same tab, from a URL that names nothing.
+    pub fn return_without_link(&mut self) {
+        let Storage { local, session, .. } = self.browser.clone();
+        *self = Self::open(Storage { local, session, ..Storage::default() }, "");
+    }
+
+    /// Goes past the sentences that a lesson is telling, to its question or its result.
+    pub fn finish_reading(&mut self) {
+        self.settle();
+        if self.page.school.unfinished_passage().is_some() {
+            self.send(Effect::SkipBeats);
+        }
+    }
+
     /// Changes the fragment of the URL.
     pub fn navigate(&mut self, fragment: &str) {
         self.browser.fragment = fragment.into();

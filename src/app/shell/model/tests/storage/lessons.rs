@@ -12,12 +12,13 @@ use crate::text::{Failure, Notice};
 fn lesson(origin: &Origin, name: &str, chapter: usize) -> Visit {
     let mut tab = Visit::with(origin);
     tab.start_lesson(name, LessonStart { chapter, ..LessonStart::default() });
+    tab.finish_reading();
     tab
 }
 
 fn answer(tab: &mut Visit, choice: usize) {
     tab.send(Effect::Lesson(LessonMsg::Guess(StudentResponse::Choice(choice))));
-    tab.settle();
+    tab.finish_reading();
 }
 
 fn answers(tab: &Visit) -> Vec<Option<StudentResponse>> {
@@ -32,11 +33,13 @@ fn every_step_survives_a_reload_and_continues_in_another_tab() {
         let mut tab = lesson(&origin, name, 0);
         while !tab.course().is_over() {
             assert_eq!(place(&lesson(&origin, name, 0)), place(&tab));
-            let response = tab.course().answer(tab.course().place().0).filter(|_| tab.course().is_open());
+            let is_at_question = tab.course().is_open() && !tab.course().is_at_follow_up();
+            let response = tab.course().answer(tab.course().place().0).filter(|_| is_at_question);
             tab.send(Effect::Lesson(response.map_or(LessonMsg::Next, LessonMsg::Guess)));
-            tab.settle();
+            tab.finish_reading();
             let before = place(&tab);
             tab.reload();
+            tab.finish_reading();
             assert_eq!(place(&tab), before, "{name}");
         }
         assert_eq!(lesson(&origin, name, 0).course().place().0, 0, "a finished lesson starts again");
@@ -96,10 +99,11 @@ fn next_during_playback_stops_at_the_question() {
     let mut tab = lesson(&Origin::default(), "write-done", 0);
     let mut questions = 0;
     while !tab.course().is_over() {
-        questions += usize::from(tab.course().is_open() && !tab.page.time.is_going());
+        let is_reading = tab.page.school.unfinished_passage().is_some();
+        questions += usize::from(tab.course().is_open() && !is_reading && !tab.page.time.is_going());
         tab.send(Effect::Lesson(LessonMsg::Next));
     }
-    assert_eq!(questions, tab.course().questions().count());
+    assert_eq!(questions, tab.course().all_questions().count());
 }
 
 #[test]

@@ -1,8 +1,10 @@
 //! A KRaft file without `behaviour` opens under the first of behaviours 2, 4 and 1 that reproduces it.
+//! The commands of a Raft file decide whether it is saved under behaviour 1 or 3.
 
 use raftwerk::scenario::{Code, InputError, Run, run_to_wire};
 use raftwerk::session::{Difference, Opening, Session};
 use serde_json::{Value, json};
+use std::collections::BTreeSet;
 
 /// A run of release 1.0 that does not replay under behaviour 2.
 fn old_file() -> Value {
@@ -127,4 +129,91 @@ fn every_golden_kraft_run_opens_without_its_behaviour() {
         }
     }
     assert!(count >= 50, "{count} runs");
+}
+
+/// One command of each kind, with the behaviour under which a Raft file is saved if it schedules that command and names
+/// no behaviour. Behaviour 3 is for the commands that may make a follower lose entries.
+fn commands_with_behaviours() -> Vec<(Value, u16)> {
+    let flight = json!({ "from": 1, "to": 2, "number": 0 });
+    let progress = |match_index| json!({ "replica": 1, "follower": 2, "next_index": 2, "match_index": match_index });
+    let keeping_entries = [
+        json!({ "crash": { "replica": 1 } }),
+        json!({ "restart": { "replica": 1 } }),
+        json!({ "run_delivery": flight }),
+        json!({ "run_timer": { "replica": 1, "kind": "election", "number": 1 } }),
+        json!({ "drop": flight }),
+        json!({ "duplicate": { "from": 1, "to": 2, "number": 0, "after_us": 1 } }),
+        json!({ "set_cut": { "from": 1, "to": 2, "is_cut": true } }),
+        json!({ "set_link": { "conditions": {} } }),
+        json!({ "resign": { "replica": 1 } }),
+        json!({ "shutdown": { "replica": 1, "timeout_ms": 1 } }),
+        json!({ "run_task": { "replica": 1, "number": 0 } }),
+        json!({ "cancel": { "replica": 1, "number": 0 } }),
+        json!({ "append": { "replica": 1, "key": 0, "value": "1", "count": 1 } }),
+        json!({ "set_held": { "from": 1, "to": 2, "number": 0, "is_held": true } }),
+        json!({ "delay": { "from": 1, "to": 2, "number": 0, "by_us": 1 } }),
+        json!({ "swap": { "one": flight, "other": flight } }),
+        json!({ "push_back_timer": { "replica": 1, "kind": "election", "number": 1, "by_us": 1 } }),
+        json!({ "push_back_client": { "client": 101, "alarm": "timeout", "number": 1, "by_us": 1 } }),
+        json!({ "run_client": { "client": 101, "alarm": "timeout", "number": 1 } }),
+        json!({ "space_timers": { "apart_us": 0 } }),
+        json!({ "pause": { "replica": 1 } }),
+        json!({ "resume": { "replica": 1 } }),
+        json!({ "set_clock": { "replica": 1, "rate_ppm": 1_000_000 } }),
+        json!({ "partition": { "groups": [[1]] } }),
+        json!("heal"),
+        json!({ "add_client": { "timeout_ms": 1, "backoff_ms": 1, "attempts": 1 } }),
+        json!({ "client_request": { "client": 101, "key": 0, "value": "1" } }),
+        json!({ "set_rate": { "client": 101, "every_us": 0 } }),
+        json!({ "change_members": { "replica": 1, "how": "remove", "who": [3] } }),
+        json!({ "take_snapshot": { "replica": 1 } }),
+        json!({ "upgrade": { "replica": 1 } }),
+        json!({ "transfer": { "replica": 1 } }),
+        json!({ "read": { "replica": 1, "key": 0 } }),
+        json!({ "client_read": { "client": 101, "key": 0 } }),
+        json!({ "register": { "replica": 1 } }),
+        json!({ "add": { "replica": 1, "session": 1, "number": 1, "key": 0, "by": 1 } }),
+        json!({ "set_timeout": { "replica": 1, "after_us": 1 } }),
+        json!({ "set_role": { "replica": 1, "is_leader": true } }),
+        json!({ "set_progress": progress(0) }),
+        json!("number_entries"),
+    ];
+    let losing_entries = [
+        json!({ "restart": { "replica": 1, "is_wiped": true } }),
+        json!({ "set_progress": progress(1) }),
+        json!({ "set_sync_interval": { "replica": 1, "interval_us": 0 } }),
+        json!({ "set_durations": { "replica": 1 } }),
+        json!({ "stall_disk": { "replica": 1, "duration_us": 1 } }),
+        json!({ "take_backup": { "replica": 1 } }),
+        json!({ "restart_from_backup": { "replica": 1 } }),
+        json!({ "restart_truncated": { "replica": 1, "offset": 0 } }),
+        json!({ "reseed": { "seed": 1 } }),
+        json!({ "fail_task": { "replica": 1, "number": 0 } }),
+    ];
+    let keeping_entries = keeping_entries.into_iter().map(|command| (command, 1));
+    keeping_entries.chain(losing_entries.into_iter().map(|command| (command, 3))).collect()
+}
+
+#[test]
+fn each_kind_of_command_selects_the_behaviour_of_a_raft_file() {
+    for (command, behaviour) in commands_with_behaviours() {
+        let planned = ("plans", json!([{ "at_us": "1", "command": command }]));
+        let performed = ("commands", json!([{ "step": "0", "at_us": "1", "command": command }]));
+        for (key, list) in [planned, performed] {
+            let file = with(json!({ "format": 1, "protocol": { "classic": {} }, "replicas": 3 }), key, list);
+            let run = Run::from_json(&file.to_string()).unwrap_or_else(|error| panic!("{command}: {error}"));
+            assert_eq!(run_to_wire(&run).behaviour, behaviour, "{command} in `{key}`");
+        }
+    }
+}
+
+#[test]
+fn the_behaviour_is_pinned_for_every_kind_of_command() {
+    let kind =
+        |command: &Value| command.as_str().or_else(|| Some(command.as_object()?.keys().next()?)).map(str::to_owned);
+    let pinned: BTreeSet<String> = commands_with_behaviours().iter().filter_map(|(command, _)| kind(command)).collect();
+    let names = super::schema::all();
+    let kinds = names.iter().filter_map(|name| name.strip_prefix("Command:").or(name.strip_prefix("Command.")));
+    let all: BTreeSet<String> = kinds.filter_map(|name| name.split(['.', ':']).next()).map(str::to_owned).collect();
+    assert_eq!(pinned, all);
 }

@@ -126,8 +126,9 @@ impl Both {
 
     /// What replicates is lost unless it is part of an exchange.
     fn lose_entries(&mut self) {
-        self.ours
-            .lose(|flight| !matches!(flight.message, ClassicMessage::RequestVote { .. } | ClassicMessage::Vote { .. }));
+        self.ours.lose(|flight| {
+            !matches!(flight.message, ClassicMessage::RequestVote(_) | ClassicMessage::RequestVoteResponse(_))
+        });
         self.theirs.flights.retain(is_vote);
     }
 
@@ -142,7 +143,7 @@ impl Both {
         }
         let server = self.ours.at(to);
         let term = u32::try_from(theirs.term).expect("small");
-        let is_request = matches!(ours, ClassicMessage::RequestVote { .. });
+        let is_request = matches!(ours, ClassicMessage::RequestVote(_));
         let leader = server.leader().filter(|&leader| leader != ReplicaId(to - 1));
         // Here the two do not mean the same.
         if term < server.term() || is_request && term == server.term() && leader.is_some() && server.voted().is_none() {

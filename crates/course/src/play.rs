@@ -371,7 +371,7 @@ impl Play {
 
     /// The term and index of the last entry in the node's snapshot.
     pub fn snapshot(&self, node: u8) -> Option<(u32, u64)> {
-        self.replica(node).snapshot().map(|snapshot| snapshot.last)
+        self.replica(node).snapshot().map(|snapshot| snapshot.last_included.into())
     }
 
     /// The value of the key `x` in the node's state machine.

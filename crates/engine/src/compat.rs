@@ -13,7 +13,7 @@ pub mod raft {
 }
 
 pub mod classic {
-    pub use crate::raft::classic::{LogPosition as Place, RuleOptions as Off};
+    pub use crate::raft::classic::RuleOptions as Off;
 }
 
 pub mod kraft {

@@ -1,8 +1,9 @@
 //! Election and replication edge cases. Cases that need time and links are in `tests/engine/partial_connectivity/`.
 
-use super::lab::{Lab, append, disk, is_yes, log, pre_vote, request_vote, settings};
+use super::lab::{Lab, TermAndIndex, append, disk, is_yes, log, pre_vote, request_vote, settings};
 use raftwerk::raft::classic::{
-    AppendOutcome, Backtracking, ClassicMessage, ClassicSettings, Disk, LogPosition, Note, Refusal, Rules,
+    AppendEntries, AppendEntriesResponse, AppendOutcome, Backtracking, ClassicMessage, ClassicSettings, Disk, EntryId,
+    Note, Phase, Refusal, RequestVoteResponse, Rules,
 };
 use raftwerk::raft::{Replica, RoleKind};
 
@@ -12,7 +13,7 @@ fn no_start_entry() -> ClassicSettings {
 
 #[test]
 fn a_vote_requires_an_up_to_date_log_and_no_other_vote_in_the_term() {
-    let rows: [(&[u32], LogPosition, bool); 9] = [
+    let rows: [(&[u32], TermAndIndex, bool); 9] = [
         (&[1], (1, 1), true),
         (&[1], (1, 2), true),
         (&[1, 1], (1, 1), false),
@@ -40,9 +41,18 @@ fn a_vote_requires_an_up_to_date_log_and_no_other_vote_in_the_term() {
     let mut lab = Lab::of(settings(), vec![disk(3, None, &[2, 2]), Disk::default(), Disk::default()]);
     lab.campaign(1);
     lab.bring(2, 1, request_vote(4, (3, 3)));
-    lab.lose(|flight| matches!(flight.message, ClassicMessage::RequestVote { .. }));
+    lab.lose(|flight| matches!(flight.message, ClassicMessage::RequestVote(_)));
     assert!(!is_yes(&lab.take(1, 2)), "a candidate");
-    lab.bring(3, 1, ClassicMessage::Vote { term: 4, asked: 4, granted: true, pre_vote: false });
+    lab.bring(
+        3,
+        1,
+        ClassicMessage::RequestVoteResponse(RequestVoteResponse {
+            term: 4,
+            requested_term: 4,
+            vote_granted: true,
+            phase: Phase::Vote,
+        }),
+    );
     assert!(lab.leads(1, 4));
     lab.lose(|_| true);
     lab.bring(2, 1, request_vote(4, (3, 3)));
@@ -132,7 +142,7 @@ fn figure_7_one_leader_repairs_six_logs() {
         assert!(lab.leads(1, 8));
         assert_eq!(lab.terms(1), [1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 8]);
         let probes: Vec<_> = lab.flights().iter().map(|flight| &flight.message).collect();
-        let is_first = |probe: &&ClassicMessage| matches!(probe, ClassicMessage::AppendEntries { prev_term: 6, prev_index: 10, records: Some(records), .. } if records.entries().len() == 1);
+        let is_first = |probe: &&ClassicMessage| matches!(probe, ClassicMessage::AppendEntries(AppendEntries { entries: Some(records), prev_log: EntryId { term: 6, index: 10 }, .. }) if records.entries().len() == 1);
         assert!(probes.len() == 6 && probes.iter().all(is_first), "{probes:?}");
         if let Some(next) = next {
             for shown in 2..=7 {
@@ -254,7 +264,7 @@ fn figure_8_an_entry_of_an_earlier_term_on_a_majority_is_not_committed() {
 fn append_entries_checks_consistency_truncates_conflicts_and_advances_the_commit_index() {
     let follower = || Lab::of(settings(), vec![disk(2, None, &[1, 2]), Disk::default()]);
     #[expect(clippy::type_complexity, reason = "the columns of the case's table")]
-    let rows: [(LogPosition, u64, &[u32], bool, u64, u64); 7] = [
+    let rows: [(TermAndIndex, u64, &[u32], bool, u64, u64); 7] = [
         ((3, 2), 3, &[], false, 2, 0),
         ((3, 3), 3, &[], false, 2, 0),
         ((0, 0), 1, &[2], true, 1, 1),
@@ -269,7 +279,7 @@ fn append_entries_checks_consistency_truncates_conflicts_and_advances_the_commit
         assert_eq!(is_yes(&lab.take(1, 2)), is_success, "{prev:?}");
         assert_eq!((lab.at(1).last_index(), lab.commit(1)), (last, committed), "{prev:?}");
     }
-    let rows: [(LogPosition, &[u32], &[u32]); 4] =
+    let rows: [(TermAndIndex, &[u32], &[u32]); 4] =
         [((2, 2), &[3], &[1, 2, 3]), ((1, 1), &[3, 4], &[1, 3, 4]), ((0, 0), &[1], &[1, 2]), ((0, 0), &[3], &[3])];
     for (prev, entries, wanted) in rows {
         let mut lab = follower();
@@ -285,11 +295,23 @@ fn append_entries_checks_consistency_truncates_conflicts_and_advances_the_commit
 }
 
 fn matches(term: u32, index: u64) -> ClassicMessage {
-    ClassicMessage::Appended { term, count: 0, outcome: AppendOutcome::Matches { index }, round: 0 }
+    ClassicMessage::AppendEntriesResponse(AppendEntriesResponse {
+        term,
+        entry_count: 0,
+        outcome: AppendOutcome::Matches { index },
+        round: 0,
+        is_prev_acknowledged: false,
+    })
 }
 
-fn refuses(term: u32, prev: u64, hint: LogPosition) -> ClassicMessage {
-    ClassicMessage::Appended { term, count: 0, outcome: AppendOutcome::Refused { prev, hint }, round: 0 }
+fn refuses(term: u32, prev: u64, hint: TermAndIndex) -> ClassicMessage {
+    ClassicMessage::AppendEntriesResponse(AppendEntriesResponse {
+        term,
+        entry_count: 0,
+        outcome: AppendOutcome::Refused { prev_log_index: prev, hint: hint.into() },
+        round: 0,
+        is_prev_acknowledged: false,
+    })
 }
 
 #[test]
@@ -301,7 +323,10 @@ fn reordered_messages_never_decrease_the_match_index_or_the_commit_index() {
     assert!(lab.leads(1, 1));
     lab.beat(1);
     let delayed = lab.take(1, 2);
-    assert!(matches!(delayed, ClassicMessage::AppendEntries { prev_term: 0, prev_index: 0, records: None, .. }));
+    assert!(matches!(
+        delayed,
+        ClassicMessage::AppendEntries(AppendEntries { entries: None, prev_log: EntryId { term: 0, index: 0 }, .. })
+    ));
     lab.lose(|_| true);
     lab.append(1).expect("it leads");
     lab.deliver(1, 2);
@@ -309,7 +334,13 @@ fn reordered_messages_never_decrease_the_match_index_or_the_commit_index() {
     assert_eq!((lab.progress(1, 2).1, lab.commit(1)), (1, 1));
     lab.bring(1, 2, delayed);
     let answer = lab.take(2, 1);
-    assert!(matches!(answer, ClassicMessage::Appended { outcome: AppendOutcome::Matches { index: 0 }, .. }));
+    assert!(matches!(
+        answer,
+        ClassicMessage::AppendEntriesResponse(AppendEntriesResponse {
+            outcome: AppendOutcome::Matches { index: 0 },
+            ..
+        })
+    ));
     lab.bring(2, 1, answer);
     assert_eq!((lab.progress(1, 2).1, lab.commit(1)), (1, 1));
 
@@ -359,22 +390,34 @@ fn reordered_messages_never_decrease_the_match_index_or_the_commit_index() {
         lab.append(1).expect("it leads");
     }
     let (one, two, second) = (lab.take(1, 2), lab.take(1, 2), lab.take(1, 2));
-    assert!(matches!(second, ClassicMessage::AppendEntries { prev_term: 1, prev_index: 2, .. }));
+    assert!(matches!(
+        second,
+        ClassicMessage::AppendEntries(AppendEntries { prev_log: EntryId { term: 1, index: 2 }, .. })
+    ));
     // Entries 1 and 2 go in one message.
     for message in [one, two] {
-        assert!(matches!(message, ClassicMessage::AppendEntries { records: Some(_), .. }));
+        assert!(matches!(message, ClassicMessage::AppendEntries(AppendEntries { entries: Some(_), .. })));
     }
     let first = append(1, (0, 0), &[1, 1], 0);
     lab.bring(1, 2, second);
     let refusal = lab.take(2, 1);
-    assert!(matches!(refusal, ClassicMessage::Appended { outcome: AppendOutcome::Refused { prev: 2, .. }, .. }));
+    assert!(matches!(
+        refusal,
+        ClassicMessage::AppendEntriesResponse(AppendEntriesResponse {
+            outcome: AppendOutcome::Refused { prev_log_index: 2, .. },
+            ..
+        })
+    ));
     lab.bring(1, 2, first);
     lab.deliver(2, 1);
     assert_eq!(lab.progress(1, 2), (4, 2));
     // The link is bad: another entry is refused for the gap, and the leader tries out from the match on. That is lost too.
     lab.append(1).expect("it leads");
     let gap = lab.take(1, 2);
-    assert!(matches!(gap, ClassicMessage::AppendEntries { prev_term: 1, prev_index: 3, .. }));
+    assert!(matches!(
+        gap,
+        ClassicMessage::AppendEntries(AppendEntries { prev_log: EntryId { term: 1, index: 3 }, .. })
+    ));
     lab.bring(1, 2, gap);
     lab.deliver(2, 1);
     assert_eq!(lab.progress(1, 2), (3, 2), "probe mode, next 3");
@@ -389,7 +432,7 @@ fn reordered_messages_never_decrease_the_match_index_or_the_commit_index() {
         lab.take(1, 2)
     };
     assert!(
-        matches!(next, ClassicMessage::AppendEntries { prev_term: 1, prev_index: 2, .. }),
+        matches!(next, ClassicMessage::AppendEntries(AppendEntries { prev_log: EntryId { term: 1, index: 2 }, .. })),
         "at its match index, not below: {next:?}"
     );
 }
@@ -542,7 +585,17 @@ fn check_quorum_protects_an_active_leader_and_makes_an_isolated_one_step_down() 
     let mut lab = led();
     lab.campaign(2);
     lab.lose(|_| true);
-    lab.bring(2, 1, ClassicMessage::Appended { term: 2, count: 0, outcome: AppendOutcome::Stale, round: 0 });
+    lab.bring(
+        2,
+        1,
+        ClassicMessage::AppendEntriesResponse(AppendEntriesResponse {
+            term: 2,
+            entry_count: 0,
+            outcome: AppendOutcome::Stale,
+            round: 0,
+            is_prev_acknowledged: false,
+        }),
+    );
     assert_eq!((lab.role(1), lab.at(1).term()), (RoleKind::Follower, 2));
     lab.campaign(2);
     lab.deliver(2, 1);
@@ -581,7 +634,10 @@ fn granting_a_pre_vote_changes_neither_the_term_nor_the_vote() {
         lab.bring(from, 1, pre_vote(3, (1, 1)));
         let answer = lab.take(1, from);
         assert!(is_yes(&answer));
-        assert!(matches!(answer, ClassicMessage::Vote { term: 3, pre_vote: true, .. }));
+        assert!(matches!(
+            answer,
+            ClassicMessage::RequestVoteResponse(RequestVoteResponse { term: 3, phase: Phase::PreVote, .. })
+        ));
     }
     assert_eq!((lab.at(1).term(), lab.voted(1)), (2, None));
     lab.bring(2, 1, pre_vote(2, (0, 0)));
@@ -593,7 +649,7 @@ fn granting_a_pre_vote_changes_neither_the_term_nor_the_vote() {
     assert!(!is_yes(&lab.take(1, 2)));
     lab.pass(lab.settings.election_min_ms);
     lab.bring(2, 1, pre_vote(3, (1, 1)));
-    lab.lose(|flight| matches!(flight.message, ClassicMessage::RequestVote { .. }));
+    lab.lose(|flight| matches!(flight.message, ClassicMessage::RequestVote(_)));
     assert!(is_yes(&lab.take(1, 2)), "the lease is over");
     assert_eq!(log(&[1]).end_offset(), 1);
 }
@@ -629,7 +685,12 @@ fn a_follower_with_an_active_leader_grants_a_pre_vote_only_to_that_leader() {
 
 #[test]
 fn a_rejection_of_an_earlier_vote_request_does_not_count_in_the_current_election() {
-    let refused = ClassicMessage::Vote { term: 3, asked: 2, granted: false, pre_vote: false };
+    let refused = ClassicMessage::RequestVoteResponse(RequestVoteResponse {
+        term: 3,
+        requested_term: 2,
+        vote_granted: false,
+        phase: Phase::Vote,
+    });
     let disks = vec![disk(1, None, &[1, 1]), disk(1, None, &[1, 1]), disk(1, None, &[])];
     let mut lab = Lab::of(settings(), disks);
     // Node 1 campaigns in terms 2 and 3. Node 2 has heard of term 3 from node 3 when the first request reaches it.
@@ -638,9 +699,27 @@ fn a_rejection_of_an_earlier_vote_request_does_not_count_in_the_current_election
     lab.campaign(1);
     assert_eq!(lab.at(1).term(), 3);
     lab.bring(2, 1, refused);
-    lab.bring(3, 1, ClassicMessage::Vote { term: 3, asked: 3, granted: false, pre_vote: false });
+    lab.bring(
+        3,
+        1,
+        ClassicMessage::RequestVoteResponse(RequestVoteResponse {
+            term: 3,
+            requested_term: 3,
+            vote_granted: false,
+            phase: Phase::Vote,
+        }),
+    );
     assert_eq!(lab.role(1), RoleKind::Candidate, "only one has refused what it asks now");
-    lab.bring(2, 1, ClassicMessage::Vote { term: 3, asked: 3, granted: true, pre_vote: false });
+    lab.bring(
+        2,
+        1,
+        ClassicMessage::RequestVoteResponse(RequestVoteResponse {
+            term: 3,
+            requested_term: 3,
+            vote_granted: true,
+            phase: Phase::Vote,
+        }),
+    );
     assert!(lab.leads(1, 3));
 }
 
@@ -652,8 +731,15 @@ fn an_append_entries_response_from_an_earlier_term_is_ignored() {
     lab.deliver(1, 2);
     lab.deliver(2, 1);
     assert!(lab.leads(1, 2));
-    let answer =
-        |term| ClassicMessage::Appended { term, count: 1, outcome: AppendOutcome::Matches { index: 2 }, round: 0 };
+    let answer = |term| {
+        ClassicMessage::AppendEntriesResponse(AppendEntriesResponse {
+            term,
+            entry_count: 1,
+            outcome: AppendOutcome::Matches { index: 2 },
+            round: 0,
+            is_prev_acknowledged: false,
+        })
+    };
     lab.bring(2, 1, answer(1));
     assert_eq!(lab.progress(1, 2).1, 0, "its log may have been cut since");
     lab.bring(2, 1, answer(2));
@@ -664,6 +750,8 @@ fn an_append_entries_response_from_an_earlier_term_is_ignored() {
 fn a_term_hint_rejects_a_request_that_gives_index_0_a_term() {
     let mut lab = figure_7(Backtracking::TermHint);
     lab.bring(1, 2, append(8, (3, 0), &[], 0));
-    let ClassicMessage::Appended { outcome, .. } = lab.take(2, 1) else { panic!("a response") };
-    assert_eq!(outcome, AppendOutcome::Refused { prev: 0, hint: (0, 1) });
+    let ClassicMessage::AppendEntriesResponse(AppendEntriesResponse { outcome, .. }) = lab.take(2, 1) else {
+        panic!("a response")
+    };
+    assert_eq!(outcome, AppendOutcome::Refused { prev_log_index: 0, hint: (0, 1).into() });
 }

@@ -30,7 +30,10 @@ fn sessions(most: u8) -> [Play; 2] {
 fn a_snapshot_replaces_the_applied_entries() {
     every_form(three_nodes(), |it| {
         it.play("T1 * P1x2 * H1 * snap2");
-        assert_eq!((it.snapshot(2), it.x(2), it.log(2), it.replica(2).last()), (Some((1, 3)), Some(2), vec![], (1, 3)));
+        assert_eq!(
+            (it.snapshot(2), it.x(2), it.log(2), it.replica(2).last_entry().into()),
+            (Some((1, 3)), Some(2), vec![], (1, 3))
+        );
         assert_eq!((it.log(1), it.log(3)), (vec![1; 3], vec![1; 3]));
     });
 }
@@ -75,7 +78,7 @@ fn fully_compacted_logs_are_compared_by_the_last_entry_of_their_snapshots() {
     every_form(three_nodes(), |it| {
         it.play("T1 * P1 * H1 * snap2 snap3 K1 T3 3>2 2>3");
         assert!(it.leads(3, 2));
-        assert_eq!(it.replica(3).last(), (2, 3));
+        assert_eq!(it.replica(3).last_entry(), (2, 3).into());
     });
 }
 

@@ -5,7 +5,8 @@
 
 use raftwerk_engine::executor::{MICROS_PER_MILLI, NEVER};
 use raftwerk_engine::raft::classic::{
-    AppendOutcome, ClassicMessage, ClassicReplica, ClassicSettings, Disk, LogPosition, Note, Rules, WhenRefused,
+    AppendEntries, AppendEntriesResponse, AppendOutcome, ClassicMessage, ClassicReplica, ClassicSettings, Disk, Note,
+    Phase, RequestVote, RequestVoteResponse, Rules, WhenRefused,
 };
 use raftwerk_engine::raft::{
     Context, Effects, Either, Log, Payload, Purpose, Random, Replica, ReplicaId, RequestError, RoleKind, Timer,
@@ -284,16 +285,19 @@ impl Lab {
     }
 }
 
-pub fn request_vote(term: u32, last: LogPosition) -> ClassicMessage {
-    ClassicMessage::RequestVote { term, last, pre_vote: false, transfer: false }
+/// The term and the index of an entry, as the tests' tables write them.
+pub type TermAndIndex = (u32, u64);
+
+pub fn request_vote(term: u32, last: TermAndIndex) -> ClassicMessage {
+    ClassicMessage::RequestVote(RequestVote { term, last_log: last.into(), phase: Phase::Vote, is_transfer: false })
 }
 
-pub fn pre_vote(term: u32, last: LogPosition) -> ClassicMessage {
-    ClassicMessage::RequestVote { term, last, pre_vote: true, transfer: false }
+pub fn pre_vote(term: u32, last: TermAndIndex) -> ClassicMessage {
+    ClassicMessage::RequestVote(RequestVote { term, last_log: last.into(), phase: Phase::PreVote, is_transfer: false })
 }
 
 /// AppendEntries with the entries of a log of these terms that follow `prev`.
-pub fn append(term: u32, prev: LogPosition, entries: &[u32], commit: u64) -> ClassicMessage {
+pub fn append(term: u32, prev: TermAndIndex, entries: &[u32], commit: u64) -> ClassicMessage {
     let mut full = Log::default();
     for index in 1..=prev.1 {
         full.append_batch(1.min(prev.0), &[Payload::Set { key: 9, value: index }]);
@@ -301,21 +305,23 @@ pub fn append(term: u32, prev: LogPosition, entries: &[u32], commit: u64) -> Cla
     for (value, &term) in (0..).zip(entries) {
         full.append_batch(term, &[Payload::Set { key: 0, value }]);
     }
-    ClassicMessage::AppendEntries {
+    ClassicMessage::AppendEntries(AppendEntries {
         term,
-        prev_term: prev.0,
-        prev_index: prev.1,
-        records: full.read_at_most(prev.1, 64),
-        commit,
+        entries: full.read_at_most(prev.1, 64),
+        leader_commit: commit,
         round: 0,
-    }
+        prev_log: prev.into(),
+        is_prev_acknowledged: false,
+    })
 }
 
 /// Whether a message says yes: a vote that is granted, entries that match.
 pub fn is_yes(message: &ClassicMessage) -> bool {
     match message {
-        ClassicMessage::Vote { granted, .. } => *granted,
-        ClassicMessage::Appended { outcome, .. } => matches!(outcome, AppendOutcome::Matches { .. }),
+        ClassicMessage::RequestVoteResponse(RequestVoteResponse { vote_granted: granted, .. }) => *granted,
+        ClassicMessage::AppendEntriesResponse(AppendEntriesResponse { outcome, .. }) => {
+            matches!(outcome, AppendOutcome::Matches { .. })
+        }
         _ => panic!("{message:?} asks"),
     }
 }

@@ -1,7 +1,10 @@
 //! The rules of the extended paper, in the order of its sections.
 
 use super::lab::{Lab, append, disk, request_vote, settings};
-use raftwerk::raft::classic::{AppendOutcome, Cause, ClassicMessage, ClassicSettings, Disk, Note, Rules, WhenRefused};
+use raftwerk::raft::classic::{
+    AppendEntries, AppendEntriesResponse, AppendOutcome, Cause, ClassicMessage, ClassicSettings, Disk, Note, Phase,
+    RequestVoteResponse, Rules, WhenRefused,
+};
 use raftwerk::raft::{AppendError, Family, Payload, Replica, ReplicaId, RequestError, RoleKind, ShutdownOutcome};
 use raftwerk::scenario::{Run, Start};
 use raftwerk::session::Session;
@@ -30,9 +33,20 @@ fn has(lab: &Lab, shown: u8, is_it: impl Fn(&Note) -> bool) -> bool {
 fn section_5_1_any_message_with_a_higher_term_makes_its_receiver_a_follower() {
     let carriers = [
         request_vote(5, (0, 0)),
-        ClassicMessage::Vote { term: 5, asked: 5, granted: false, pre_vote: false },
+        ClassicMessage::RequestVoteResponse(RequestVoteResponse {
+            term: 5,
+            requested_term: 5,
+            vote_granted: false,
+            phase: Phase::Vote,
+        }),
         append(5, (0, 0), &[], 0),
-        ClassicMessage::Appended { term: 5, count: 0, outcome: AppendOutcome::Stale, round: 0 },
+        ClassicMessage::AppendEntriesResponse(AppendEntriesResponse {
+            term: 5,
+            entry_count: 0,
+            outcome: AppendOutcome::Stale,
+            round: 0,
+            is_prev_acknowledged: false,
+        }),
     ];
     for message in carriers {
         let mut candidate = Lab::empty(plain(), 3);
@@ -49,10 +63,16 @@ fn section_5_1_any_message_with_a_higher_term_makes_its_receiver_a_follower() {
 fn section_5_1_a_request_from_an_earlier_term_is_rejected_with_the_current_term() {
     let mut lab = Lab::of(plain(), vec![disk(4, None, &[]), Disk::default()]);
     lab.bring(2, 1, request_vote(3, (9, 9)));
-    assert!(matches!(lab.take(1, 2), ClassicMessage::Vote { term: 4, granted: false, .. }));
+    assert!(matches!(
+        lab.take(1, 2),
+        ClassicMessage::RequestVoteResponse(RequestVoteResponse { term: 4, vote_granted: false, .. })
+    ));
     lab.bring(2, 1, append(3, (0, 0), &[1], 0));
     let answer = lab.take(1, 2);
-    assert!(matches!(answer, ClassicMessage::Appended { term: 4, outcome: AppendOutcome::Stale, .. }));
+    assert!(matches!(
+        answer,
+        ClassicMessage::AppendEntriesResponse(AppendEntriesResponse { term: 4, outcome: AppendOutcome::Stale, .. })
+    ));
     assert_eq!((lab.at(1).last_index(), lab.at(1).leader()), (0, None));
     // And answers of an older term change nothing.
     let mut lab = Lab::empty(plain(), 3);
@@ -60,7 +80,16 @@ fn section_5_1_a_request_from_an_earlier_term_is_rejected_with_the_current_term(
     lab.campaign(1);
     lab.lose(|_| true);
     for from in [2, 3] {
-        lab.bring(from, 1, ClassicMessage::Vote { term: 1, asked: 1, granted: true, pre_vote: false });
+        lab.bring(
+            from,
+            1,
+            ClassicMessage::RequestVoteResponse(RequestVoteResponse {
+                term: 1,
+                requested_term: 1,
+                vote_granted: true,
+                phase: Phase::Vote,
+            }),
+        );
     }
     assert_eq!(lab.role(1), RoleKind::Candidate);
 }
@@ -93,8 +122,9 @@ fn section_5_2_a_majority_elects_a_leader_that_sends_heartbeats_immediately() {
     assert_eq!(lab.role(1), RoleKind::Candidate);
     lab.deliver(3, 1);
     assert!(lab.leads(1, 1));
-    let told =
-        |flight: &&super::lab::Flight| matches!(flight.message, ClassicMessage::AppendEntries { records: None, .. });
+    let told = |flight: &&super::lab::Flight| {
+        matches!(flight.message, ClassicMessage::AppendEntries(AppendEntries { entries: None, .. }))
+    };
     assert_eq!(lab.flights().iter().filter(told).count(), 4);
     lab.deliver_all();
     assert!((2..=5).all(|shown| lab.at(shown).leader() == Some(ReplicaId(0))));
@@ -137,7 +167,16 @@ fn section_5_2_a_candidate_rejected_by_a_majority_waits_or_steps_down_as_configu
         lab.lose(|_| true);
         for from in 2..=4 {
             assert_eq!(lab.role(1), RoleKind::Candidate);
-            lab.bring(from, 1, ClassicMessage::Vote { term: 1, asked: 1, granted: false, pre_vote: false });
+            lab.bring(
+                from,
+                1,
+                ClassicMessage::RequestVoteResponse(RequestVoteResponse {
+                    term: 1,
+                    requested_term: 1,
+                    vote_granted: false,
+                    phase: Phase::Vote,
+                }),
+            );
         }
         assert_eq!((lab.role(1), lab.at(1).term(), lab.voted(1)), (role, 1, Some(1)));
         assert_eq!(has(&lab, 1, |note| *note == Note::Lost { term: 1 }), refused == WhenRefused::Waits);
@@ -206,7 +245,7 @@ fn section_5_3_append_entries_respects_the_batch_size() {
         while let Some(flight) = lab.flights().first() {
             let (from, to) = (flight.from, flight.to);
             let message = lab.take(from, to);
-            if let ClassicMessage::AppendEntries { records: Some(records), .. } = &message {
+            if let ClassicMessage::AppendEntries(AppendEntries { entries: Some(records), .. }) = &message {
                 seen.push(records.entries().len());
             }
             lab.bring(from, to, message);

@@ -4,7 +4,10 @@
 use crate::seeds::seeds;
 use crate::slow_disks::{Faults, MODES, set_durations, stall, syncing, write};
 use crate::unsynced::{crash, restart};
-use raftwerk::raft::classic::{AppendOutcome, ClassicMessage};
+use raftwerk::raft::classic::{
+    AppendEntries, AppendEntriesResponse, AppendOutcome, ClassicMessage, EntryId, Phase, RequestVote,
+    RequestVoteResponse,
+};
 use raftwerk::raft::kraft::Body;
 use raftwerk::raft::{AnyMessage, Either, ReplicaId};
 use raftwerk::scenario::Run;
@@ -63,13 +66,26 @@ fn promise(from: ReplicaId, to: ReplicaId, message: &AnyMessage) -> Option<(u32,
     let unsigned = |epoch: i32| epoch.unsigned_abs();
     Some(match message {
         Either::Classic(message) => match *message {
-            ClassicMessage::RequestVote { term, pre_vote: false, .. } => (term, Some(from), 0),
-            ClassicMessage::Vote { term, granted: true, pre_vote: false, .. } => (term, Some(to), 0),
-            ClassicMessage::Appended { term, outcome: AppendOutcome::Matches { index }, .. } => (term, None, index),
-            ClassicMessage::Appended { term, .. } => (term, None, 0),
-            ClassicMessage::AppendEntries { term, prev_index, ref records, commit, .. } => {
-                (term, None, records.as_ref().map_or(commit, |it| prev_index + it.entries().len() as u64))
-            }
+            ClassicMessage::RequestVote(RequestVote { term, phase: Phase::Vote, .. }) => (term, Some(from), 0),
+            ClassicMessage::RequestVoteResponse(RequestVoteResponse {
+                term,
+                vote_granted: true,
+                phase: Phase::Vote,
+                ..
+            }) => (term, Some(to), 0),
+            ClassicMessage::AppendEntriesResponse(AppendEntriesResponse {
+                term,
+                outcome: AppendOutcome::Matches { index },
+                ..
+            }) => (term, None, index),
+            ClassicMessage::AppendEntriesResponse(AppendEntriesResponse { term, .. }) => (term, None, 0),
+            ClassicMessage::AppendEntries(AppendEntries {
+                term,
+                entries: ref records,
+                leader_commit: commit,
+                prev_log: EntryId { index: prev_index, .. },
+                ..
+            }) => (term, None, records.as_ref().map_or(commit, |it| prev_index + it.entries().len() as u64)),
             _ => return None,
         },
         Either::KRaft(message) => match message.body {

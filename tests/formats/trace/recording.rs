@@ -4,7 +4,10 @@
 //! some time after it was built, a handler starts before it acts and returns later, and a response is printed before
 //! its caller acts on it.
 
-use raftwerk::raft::classic::{AppendOutcome, ClassicMessage};
+use raftwerk::raft::classic::{
+    AppendEntries, AppendEntriesResponse, AppendOutcome, ClassicMessage, EntryId, InstallSnapshot,
+    InstallSnapshotResponse, Phase, RequestVote, RequestVoteResponse,
+};
 use raftwerk::raft::{Either, Family, ProtocolSettings, ReplicaId, ReplicaSet, RoleKind};
 use raftwerk::scenario::Run;
 use raftwerk::session::Session;
@@ -46,15 +49,21 @@ pub struct Recording {
 
 fn request(message: &ClassicMessage) -> Option<Value> {
     Some(match message {
-        ClassicMessage::RequestVote { term, last, pre_vote, .. } => {
-            json!({"type": if *pre_vote { "pre_vote" } else { "vote" }, "term": term, "log_term": last.0, "index": last.1})
+        ClassicMessage::RequestVote(RequestVote { term, last_log: last, phase, .. }) => {
+            json!({"type": if *phase == Phase::PreVote { "pre_vote" } else { "vote" }, "term": term, "log_term": last.term, "index": last.index})
         }
-        ClassicMessage::AppendEntries { term, prev_term, prev_index, records, commit, .. } => {
+        ClassicMessage::AppendEntries(AppendEntries {
+            term,
+            entries: records,
+            leader_commit: commit,
+            prev_log: EntryId { term: prev_term, index: prev_index },
+            ..
+        }) => {
             let terms: Vec<_> = records.iter().flat_map(|it| it.entries()).map(|entry| entry.epoch).collect();
             json!({"type": "append", "term": term, "log_term": prev_term, "index": prev_index, "entries": terms, "commit": commit})
         }
-        ClassicMessage::InstallSnapshot { term, snapshot, .. } => {
-            json!({"type": "snapshot", "term": term, "log_term": snapshot.last.0, "index": snapshot.last.1})
+        ClassicMessage::InstallSnapshot(InstallSnapshot { term, snapshot, .. }) => {
+            json!({"type": "snapshot", "term": term, "log_term": snapshot.last_included.term, "index": snapshot.last_included.index})
         }
         _ => return None,
     })
@@ -63,11 +72,16 @@ fn request(message: &ClassicMessage) -> Option<Value> {
 fn response(message: &ClassicMessage, request: &Value) -> Value {
     let kind = format!("{}_answer", request["type"].as_str().expect("a type"));
     match message {
-        ClassicMessage::Vote { term, granted, .. } => json!({"type": kind, "term": term, "ok": granted}),
-        ClassicMessage::Appended { term, outcome, .. } if request["type"] == "append" => {
+        ClassicMessage::RequestVoteResponse(RequestVoteResponse { term, vote_granted: granted, .. }) => {
+            json!({"type": kind, "term": term, "ok": granted})
+        }
+        ClassicMessage::AppendEntriesResponse(AppendEntriesResponse { term, outcome, .. })
+            if request["type"] == "append" =>
+        {
             json!({"type": kind, "term": term, "ok": matches!(outcome, AppendOutcome::Matches { .. })})
         }
-        ClassicMessage::Appended { term, .. } | ClassicMessage::Stored { term, .. } => {
+        ClassicMessage::AppendEntriesResponse(AppendEntriesResponse { term, .. })
+        | ClassicMessage::InstallSnapshotResponse(InstallSnapshotResponse { term, .. }) => {
             json!({"type": kind, "term": term})
         }
         other => panic!("{other:?} is not a response"),

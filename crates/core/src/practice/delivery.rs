@@ -7,7 +7,10 @@
 use super::case::Case;
 use super::random::NoJitter;
 use super::run::{PracticeRun, correct_settings};
-use crate::raft::classic::{AppendOutcome, ClassicMessage, ClassicReplica, ClassicSettings};
+use crate::raft::classic::{
+    AppendEntries, AppendEntriesResponse, AppendOutcome, ClassicMessage, ClassicReplica, ClassicSettings, EntryId,
+    RequestVote, RequestVoteResponse,
+};
 use crate::raft::{Context, Effects, Either, ProtocolSettings, Replica, ReplicaId, RoleKind};
 use crate::sim::{EventName, NetworkMessage};
 use std::cmp::Ordering;
@@ -94,16 +97,26 @@ impl Message {
     /// Heartbeats are left out, because Figure 2 does not say what their "last new entry" is.
     fn of(message: &ClassicMessage) -> Option<Self> {
         Some(match *message {
-            ClassicMessage::RequestVote { term, last: (last_term, last_index), .. } => {
-                Self::RequestVote { term, last_term, last_index }
-            }
-            ClassicMessage::AppendEntries { term, prev_term, prev_index, ref records, commit, .. } => {
+            ClassicMessage::RequestVote(RequestVote {
+                term,
+                last_log: EntryId { term: last_term, index: last_index },
+                ..
+            }) => Self::RequestVote { term, last_term, last_index },
+            ClassicMessage::AppendEntries(AppendEntries {
+                term,
+                entries: ref records,
+                leader_commit: commit,
+                prev_log: EntryId { term: prev_term, index: prev_index },
+                ..
+            }) => {
                 let entries = records.as_ref()?.entries().iter().map(|entry| entry.epoch).collect();
                 Self::AppendEntries { term, prev_term, prev_index, entries, commit }
             }
-            ClassicMessage::Appended { term, outcome: AppendOutcome::Matches { index }, .. } => {
-                Self::Acknowledgement { term, index }
-            }
+            ClassicMessage::AppendEntriesResponse(AppendEntriesResponse {
+                term,
+                outcome: AppendOutcome::Matches { index },
+                ..
+            }) => Self::Acknowledgement { term, index },
             _ => return None,
         })
     }
@@ -152,8 +165,11 @@ impl Delivery {
                 &mut Context { now_us, settings, random: &mut NoJitter, effects },
             );
             let reply = effects.sends.iter().find_map(|(_, reply)| match *reply {
-                Either::Classic(ClassicMessage::Vote { granted, .. }) => Some(granted),
-                Either::Classic(ClassicMessage::Appended { outcome, .. }) => {
+                Either::Classic(ClassicMessage::RequestVoteResponse(RequestVoteResponse {
+                    vote_granted: granted,
+                    ..
+                })) => Some(granted),
+                Either::Classic(ClassicMessage::AppendEntriesResponse(AppendEntriesResponse { outcome, .. })) => {
                     Some(matches!(outcome, AppendOutcome::Matches { .. }))
                 }
                 _ => None,

@@ -4,7 +4,7 @@
 use super::case::Case;
 use super::delivery::NodeState;
 use super::run::PracticeRun;
-use crate::raft::classic::{AppendOutcome, ClassicMessage};
+use crate::raft::classic::{AppendEntriesResponse, AppendOutcome, ClassicMessage, RequestVoteResponse};
 use crate::raft::{Either, Replica, ReplicaId, RoleKind};
 use crate::sim::{EventName, NetworkMessage};
 
@@ -44,28 +44,35 @@ impl Response {
         let next_index_in =
             |run: &PracticeRun| Some(run.replica(to)?.peers()?.into_iter().find(|peer| peer.id == from)?.next? + 1);
         let case = match (message, before.role) {
-            (ClassicMessage::Vote { .. }, RoleKind::Candidate)
-            | (ClassicMessage::Appended { .. }, RoleKind::Leader)
+            (ClassicMessage::RequestVoteResponse(_), RoleKind::Candidate)
+            | (ClassicMessage::AppendEntriesResponse(_), RoleKind::Leader)
                 if after.term > before.term =>
             {
                 Case::StepsDown
             }
             // `asked` is the term of the request, so this excludes responses from earlier elections.
-            (&ClassicMessage::Vote { asked, granted, .. }, RoleKind::Candidate) if asked == before.term => {
-                match after.role {
-                    RoleKind::Leader => Case::Elected,
-                    _ if !granted => Case::VoteRejected,
-                    _ if granted_votes.contains(from) => Case::VoteRepeated,
-                    _ => Case::VoteCounted,
-                }
-            }
+            (
+                &ClassicMessage::RequestVoteResponse(RequestVoteResponse {
+                    requested_term: asked,
+                    vote_granted: granted,
+                    ..
+                }),
+                RoleKind::Candidate,
+            ) if asked == before.term => match after.role {
+                RoleKind::Leader => Case::Elected,
+                _ if !granted => Case::VoteRejected,
+                _ if granted_votes.contains(from) => Case::VoteRepeated,
+                _ => Case::VoteCounted,
+            },
             // `prev` is the rejected prevLogIndex. It must belong to the latest request, and nextIndex must drop by
             // one: Figure 2 does not say what to do with the rejection of an earlier request.
-            (&ClassicMessage::Appended { outcome: AppendOutcome::Refused { prev, .. }, .. }, RoleKind::Leader)
-                if next_index_in(run)? == prev + 1 && next_index_in(run_after)? == prev =>
-            {
-                Case::Backtracks
-            }
+            (
+                &ClassicMessage::AppendEntriesResponse(AppendEntriesResponse {
+                    outcome: AppendOutcome::Refused { prev_log_index: prev, .. },
+                    ..
+                }),
+                RoleKind::Leader,
+            ) if next_index_in(run)? == prev + 1 && next_index_in(run_after)? == prev => Case::Backtracks,
             _ => return None,
         };
         let reply = if before.role == RoleKind::Leader { Reply::AppendEntries } else { Reply::RequestVote };

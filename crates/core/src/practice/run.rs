@@ -2,7 +2,7 @@
 //! short and terms have one digit, so that a student can take in the state at a glance.
 
 use super::random::RandomStream;
-use crate::raft::classic::{ClassicMessage, ClassicReplica, ClassicSettings, RuleOptions};
+use crate::raft::classic::{AppendEntries, ClassicMessage, ClassicReplica, ClassicSettings, RuleOptions};
 use crate::raft::{Either, ProtocolSettings, ReplicaId, RoleKind};
 use crate::scenario;
 use crate::sim::{Command, Extensions, FlightName, Groups, NetworkMessage, Placed, Sim, SimSettings};
@@ -147,7 +147,7 @@ impl PracticeRun {
                     self.sim.flights().any(|(key, flight)| {
                         let NetworkMessage::Peer(Either::Classic(message)) = &flight.message else { return false };
                         (key.from, key.to, key.number, key.is_copy) == *flight_name
-                            && matches!(message, ClassicMessage::AppendEntries { records: Some(_), .. })
+                            && matches!(message, ClassicMessage::AppendEntries(AppendEntries { entries: Some(_), .. }))
                     })
                 };
                 let (from, to, number, _) = random.pick(self.flight_names().into_iter().filter(has_entries))?;

@@ -7,7 +7,7 @@
 //! next ones.
 
 use super::any::{AnyDisk, AnyReplica};
-use super::classic::message::{AppendOutcome, ClassicMessage};
+use super::classic::{AppendEntriesResponse, AppendOutcome, ClassicMessage};
 use super::either::{AnyMessage, AnyNote, Either, of_each};
 use super::ids::ReplicaId;
 use super::kraft::message::{Body, FetchOutcome, KRaftMessage};
@@ -97,7 +97,10 @@ impl AnyMessage {
     pub(crate) const fn acknowledged_end(&self) -> u64 {
         match self {
             Self::KRaft(KRaftMessage { body: Body::FetchRequest { offset, .. }, .. }) => offset.unsigned_abs(),
-            Self::Classic(ClassicMessage::Appended { outcome: AppendOutcome::Matches { index }, .. }) => *index,
+            Self::Classic(ClassicMessage::AppendEntriesResponse(AppendEntriesResponse {
+                outcome: AppendOutcome::Matches { index },
+                ..
+            })) => *index,
             _ => 0,
         }
     }
@@ -114,7 +117,10 @@ impl AnyMessage {
                 let epoch = if end == start.end_offset { start.epoch } else { log.get(end.checked_sub(1)?)?.epoch };
                 (*offset, *last_epoch) = (end.try_into().ok()?, epoch.try_into().ok()?);
             }
-            Self::Classic(ClassicMessage::Appended { outcome: AppendOutcome::Matches { index }, .. }) => *index = end,
+            Self::Classic(ClassicMessage::AppendEntriesResponse(AppendEntriesResponse {
+                outcome: AppendOutcome::Matches { index },
+                ..
+            })) => *index = end,
             _ => return None,
         }
         Some(message)

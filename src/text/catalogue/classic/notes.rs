@@ -3,7 +3,7 @@
 //!
 //! [`Sentence::by`] cites its source. `Raft §` is the extended paper, and `D §` the dissertation.
 
-use crate::raft::classic::{Cause, ChangeEnd, Configuration, Note, Refusal};
+use crate::raft::classic::{Cause, ChangeEnd, Configuration, EntryId, Note, Refusal};
 use crate::raft::{ClientResponse, LogEnd, ReplicaId, RoleKind};
 use crate::text::catalogue::locale::{Locale, Localized};
 use crate::text::catalogue::shared;
@@ -186,10 +186,10 @@ pub fn describe(locale: Locale, terminology: &Terminology, node: ReplicaId, note
         ),
         Note::InStep { last } => say!(locale, "raft-up-to-date", node, last).by("Raft §5.2"),
         // `has` is the term of the follower's entry at prevLogIndex, or 0 if it has none.
-        Note::Mismatch { prev: (_, index), has: 0 } => {
+        Note::Mismatch { prev: EntryId { index, .. }, has: 0 } => {
             say!(locale, "raft-entry-missing", node, index = index_name(index))
         }
-        Note::Mismatch { prev: (expected, index), has: found } => say!(
+        Note::Mismatch { prev: EntryId { term: expected, index }, has: found } => say!(
             locale,
             "raft-mismatch",
             node,

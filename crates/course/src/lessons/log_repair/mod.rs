@@ -8,7 +8,7 @@
 mod challenge;
 
 use crate::prelude::*;
-use raftwerk::raft::classic::{Backtracking, ClassicMessage, Note};
+use raftwerk::raft::classic::{Backtracking, ClassicMessage, Note, AppendEntries};
 
 pub const PLAN: LessonPlan = LessonPlan::new(Topic::Paper, play, challenge::spec).minutes(7);
 
@@ -127,7 +127,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     let mut overshooting_run = elect_node_1(seed, &[4, 5, 5, 6], &[4, 5, 5, 5], Backtracking::TermHint)?;
     let [conflict_rejection, term_skip] = await_rejection(&mut overshooting_run, 2)?;
     let sends_three_entries = matches!(overshooting_run.last_message_in_flight(1, 2),
-        Some(ClassicMessage::AppendEntries { records: Some(records), .. }) if records.entries().len() == 3);
+        Some(ClassicMessage::AppendEntries(AppendEntries { entries: Some(records), .. })) if records.entries().len() == 3);
     claim(sends_three_entries, "the leader sends three entries")?;
     let repair = await_repair(&mut overshooting_run)?;
     claim(overshooting_run.has_noted(Note::Overwrote { from: 4, cut: 1, count: 1 }), "only index 4 is replaced")?;

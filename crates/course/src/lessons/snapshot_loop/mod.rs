@@ -14,7 +14,7 @@ pub const PLAN: LessonPlan = LessonPlan::new(Topic::Outages, play, challenge::sp
 
 /// The last index that the node's snapshot covers.
 fn snapshot_index(script: &Script, node: u8) -> u64 {
-    script.raft_replica(node).and_then(|replica| replica.snapshot()).map_or(0, |snapshot| snapshot.last.1)
+    script.raft_replica(node).and_then(|replica| replica.snapshot()).map_or(0, |snapshot| snapshot.last_included.index)
 }
 
 fn play(seed: u64) -> Result<PlayedLesson, String> {
@@ -34,7 +34,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     script.restart(3);
     let restart_beat = script.beat_now();
     let is_sending_snapshot =
-        |script: &Script| matches!(script.last_message_in_flight(1, 3), Some(ClassicMessage::InstallSnapshot { .. }));
+        |script: &Script| matches!(script.last_message_in_flight(1, 3), Some(ClassicMessage::InstallSnapshot(_)));
     // The first chunk leaves together with a message to node 2, which would get the label. The beat shows the second.
     script.run_until("a response", |script| !script.in_flight(3, 1).is_empty())?;
     script.await_delivery(3, 1)?;

@@ -8,7 +8,7 @@
 mod challenge;
 
 use crate::prelude::*;
-use raftwerk::raft::classic::ClassicMessage;
+use raftwerk::raft::classic::{ClassicMessage, AppendEntries, EntryId};
 
 pub const PLAN: LessonPlan = LessonPlan::new(Topic::Paper, play, challenge::spec).minutes(5);
 
@@ -33,7 +33,7 @@ fn start_with_lagging_node(seed: u64) -> Result<Script, String> {
 
 /// The lastIncludedTerm and lastIncludedIndex of a node's snapshot.
 fn snapshot_last_entry(script: &Script, node: u8) -> Option<(u32, u64)> {
-    Some(script.raft_replica(node)?.snapshot()?.last)
+    Some(script.raft_replica(node)?.snapshot()?.last_included.into())
 }
 
 fn play(seed: u64) -> Result<PlayedLesson, String> {
@@ -51,7 +51,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     script.restart(3);
     let node_3_restarted = script.beat_now();
     script.run_until("InstallSnapshot", |script| {
-        matches!(script.last_message_in_flight(1, 3), Some(ClassicMessage::InstallSnapshot { .. }))
+        matches!(script.last_message_in_flight(1, 3), Some(ClassicMessage::InstallSnapshot(_)))
     })?;
     let snapshot_sent = script.beat_now();
     claim(script.next_and_match_index(1, 3) == Some((2, 1)), "node 3's nextIndex is 2")?;
@@ -63,7 +63,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     let after_write = script.beat_now();
     let follows_snapshot = matches!(
         script.last_message_in_flight(1, 3),
-        Some(ClassicMessage::AppendEntries { prev_index: 5, prev_term: 1, .. })
+        Some(ClassicMessage::AppendEntries(AppendEntries { prev_log: EntryId { index: 5, term: 1 }, .. }))
     );
     script.await_delivery(1, 3)?;
     let append_decision = script.decision_after(after_write.position, 3, Append, RuleName::Consistency)?;

@@ -4,10 +4,10 @@
 //! check for display, with `check!` and `applied!`. They also contain the deviations that a user can select to see what
 //! breaks: a disabled [`Rule`] or a [`Variant`]. Both are off by default.
 
-use super::arguments::AppendEntries;
+use super::arguments::{AppendEntries, AppendEntriesResponse, AppendOutcome};
 use super::entry_id::EntryId;
 use super::members::Configuration;
-use super::message::{AppendOutcome, ClassicMessage};
+use super::message::ClassicMessage;
 use super::note::{Cause, Note};
 use super::replica::{ClassicReplica, Cx};
 use super::rule::Rule;
@@ -28,19 +28,19 @@ struct Suffix<'a> {
 }
 
 impl ClassicReplica {
-    pub(super) fn on_append_entries(&mut self, request: AppendEntries<'_>, cx: &mut Cx<'_>) {
-        let AppendEntries { term, leader_id, prev_log, entries, leader_commit, .. } = request;
+    pub(super) fn on_append_entries(&mut self, leader_id: ReplicaId, request: &AppendEntries, cx: &mut Cx<'_>) {
+        let AppendEntries { term, prev_log, leader_commit, .. } = *request;
 
         // 1. term must be at least currentTerm (§5.1).
         if !self.check_leader_term(term, leader_id, cx) {
-            return self.respond_to_append(request, AppendOutcome::Stale, cx);
+            return self.respond_to_append(leader_id, request, AppendOutcome::Stale, cx);
         }
         // All servers: adopt a higher term. Candidates: become a follower. Followers: reset the election timer (§5.2).
         self.follow_leader(term, leader_id, cx);
 
         // 2. The log must have an entry with prevLogTerm at prevLogIndex (§5.3).
         if !self.check_consistency(request) {
-            return self.reject_mismatch(request, cx);
+            return self.reject_mismatch(leader_id, request, cx);
         }
 
         // 3. Truncate the log at the first entry that conflicts with a new one (§5.3).
@@ -51,10 +51,10 @@ impl ClassicReplica {
         self.append_new_entries(new, deleted, cx);
 
         // 5. Advance commitIndex to leaderCommit, but not past the last entry of this request.
-        let last_new_index = prev_log.index + entries.len() as u64;
+        let last_new_index = prev_log.index + request.entries().len() as u64;
         self.follow_leader_commit(leader_commit, last_new_index, cx);
 
-        self.acknowledge(request, last_new_index, cx);
+        self.acknowledge(leader_id, request, last_new_index, cx);
     }
 
     /// Step 1: returns true if a request from the leader of `term` is to be processed, and false if it is rejected.
@@ -110,7 +110,7 @@ impl ClassicReplica {
 
     /// Step 2: whether the log matches prevLogIndex and prevLogTerm. Entries that a snapshot has replaced are
     /// committed, so they match those of the leader (§7).
-    fn check_consistency(&self, request: AppendEntries<'_>) -> bool {
+    fn check_consistency(&self, request: &AppendEntries) -> bool {
         let EntryId { term, index } = request.prev_log;
         let matches = index < self.log_start_index()
             || check!(
@@ -133,18 +133,18 @@ impl ClassicReplica {
     }
 
     /// The entries of a request, without those that this node has already compacted into its snapshot.
-    fn entries_after_snapshot<'a>(&self, request: AppendEntries<'a>) -> Suffix<'a> {
+    fn entries_after_snapshot<'a>(&self, request: &'a AppendEntries) -> Suffix<'a> {
         let (prev_index, start) = (request.prev_log.index, self.log_start_index());
         let replaced = usize::try_from(start.saturating_sub(prev_index)).unwrap_or(usize::MAX);
         Suffix {
             // Without the consistency check, prevLogIndex can be past the end of the log.
             prev_index: prev_index.max(start).min(self.last_index()),
-            entries: request.entries.get(replaced..).unwrap_or_default(),
+            entries: request.entries().get(replaced..).unwrap_or_default(),
         }
     }
 
     /// The entries of a request, starting at the first one that the log does not have.
-    fn missing_entries<'a>(&self, request: AppendEntries<'a>) -> Suffix<'a> {
+    fn missing_entries<'a>(&self, request: &'a AppendEntries) -> Suffix<'a> {
         let Suffix { prev_index, entries } = self.entries_after_snapshot(request);
         let is_stored = |&(index, entry): &(u64, &Entry)| self.term_at(index) == Some(entry.epoch);
         let stored = (prev_index + 1..).zip(entries).take_while(is_stored).count();
@@ -250,15 +250,15 @@ impl ClassicReplica {
     }
 
     /// Responds with success, and with the index up to which the log is now known to match the leader's.
-    fn acknowledge(&mut self, request: AppendEntries<'_>, last_new_index: u64, cx: &mut Cx<'_>) {
+    fn acknowledge(&mut self, leader_id: ReplicaId, request: &AppendEntries, last_new_index: u64, cx: &mut Cx<'_>) {
         self.reset_timer_on_acceptance(request.term, cx);
         // Compacted entries are committed, so they match even if the request ends before them.
         let index = last_new_index.max(self.log_start_index());
         applied!(rulebook::ACKNOWLEDGE, ["index" = index]);
-        self.respond_to_append(request, AppendOutcome::Matches { index }, cx);
+        self.respond_to_append(leader_id, request, AppendOutcome::Matches { index }, cx);
     }
 
-    fn reject_mismatch(&mut self, request: AppendEntries<'_>, cx: &mut Cx<'_>) {
+    fn reject_mismatch(&mut self, leader_id: ReplicaId, request: &AppendEntries, cx: &mut Cx<'_>) {
         let prev_log = request.prev_log;
         if prev_log.index < self.log_start_index() {
             // The compacted entries always match, so only `check_term_order` can have failed: the request contradicts
@@ -266,9 +266,9 @@ impl ClassicReplica {
             return;
         }
         self.commit_despite_mismatch(request.leader_commit, cx);
-        cx.note(Note::Mismatch { prev: prev_log.into(), has: self.term_at(prev_log.index).unwrap_or(0) });
-        let hint = self.backtracking_hint(prev_log, cx.settings.backtracking).into();
-        self.respond_to_append(request, AppendOutcome::Refused { prev: prev_log.index, hint }, cx);
+        cx.note(Note::Mismatch { prev: prev_log, has: self.term_at(prev_log.index).unwrap_or(0) });
+        let hint = self.backtracking_hint(prev_log, cx.settings.backtracking);
+        self.respond_to_append(leader_id, request, AppendOutcome::Refused { prev_log_index: prev_log.index, hint }, cx);
     }
 
     /// Advances commitIndex after a failed consistency check, but only under [`Variant::CommitBeforeCheck`]. Figure 2
@@ -302,8 +302,20 @@ impl ClassicReplica {
         }
     }
 
-    fn respond_to_append(&self, request: AppendEntries<'_>, outcome: AppendOutcome, cx: &mut Cx<'_>) {
-        let (term, count) = (self.current_term, u8::try_from(request.entries.len()).unwrap_or(u8::MAX));
-        cx.send(request.leader_id, ClassicMessage::Appended { term, count, outcome, round: request.round });
+    fn respond_to_append(
+        &self,
+        leader_id: ReplicaId,
+        request: &AppendEntries,
+        outcome: AppendOutcome,
+        cx: &mut Cx<'_>,
+    ) {
+        let response = AppendEntriesResponse {
+            term: self.current_term,
+            outcome,
+            entry_count: u8::try_from(request.entries().len()).unwrap_or(u8::MAX),
+            round: request.round,
+            is_prev_acknowledged: request.is_prev_acknowledged,
+        };
+        cx.send(leader_id, ClassicMessage::AppendEntriesResponse(response));
     }
 }

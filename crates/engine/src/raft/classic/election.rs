@@ -5,6 +5,7 @@
 //! decisions for display.
 
 use super::arguments::{Phase, RequestVote, RequestVoteResponse};
+use super::message::ClassicMessage;
 use super::note::{Cause, Note};
 use super::progress::Progress;
 use super::replica::{ClassicReplica, Cx, ELECTION, HEARTBEAT, saturating_u8};
@@ -13,7 +14,7 @@ use super::settings::WhenRefused;
 use super::state::{Role, Tally};
 use super::variant::Variant;
 use crate::raft::checks::{applied, check, check_votes};
-use crate::raft::ids::{ById, ReplicaSet};
+use crate::raft::ids::{ById, ReplicaId, ReplicaSet};
 use crate::raft::log::Payload;
 use crate::raft::projection::RoleKind;
 
@@ -61,24 +62,23 @@ impl ClassicReplica {
     /// Sends RequestVote or PreVote for `term` to the other voters. If `cause` is [`Cause::Told`], the node has
     /// received TimeoutNow, and marks the request as part of a leadership transfer.
     pub(super) fn request_votes(&self, phase: Phase, term: u32, cause: Cause, cx: &mut Cx<'_>) {
-        let request =
-            RequestVote { term, candidate_id: self.id, last_log: self.last_entry(), is_transfer: cause == Cause::Told };
+        let request = RequestVote { term, last_log: self.last_entry(), phase, is_transfer: cause == Cause::Told };
         for voter in self.voters.others(self.id).iter() {
-            cx.send(voter, request.into_message(phase));
+            cx.send(voter, ClassicMessage::RequestVote(request));
         }
     }
 
-    pub(super) fn on_request_vote_response(&mut self, response: RequestVoteResponse, cx: &mut Cx<'_>) {
+    pub(super) fn on_request_vote_response(&mut self, from: ReplicaId, response: RequestVoteResponse, cx: &mut Cx<'_>) {
         // All servers: adopt a higher term, as a follower (§5.1).
         if response.term > self.current_term {
             return self.become_follower(response.term, None, Cause::HigherTerm, cx);
         }
         if !self.check_election_in_progress(response) {
-            return cx.note(Note::Late { from: response.voter_id });
+            return cx.note(Note::Late { from });
         }
 
         // With the votes of a majority, become the leader.
-        if self.count_vote(response, Phase::Vote, cx) {
+        if self.count_vote(from, response, cx) {
             self.become_leader(Cause::MajorityGranted, cx);
         }
     }
@@ -169,9 +169,9 @@ impl ClassicReplica {
 
     /// Adds a response to the tally. Returns whether the node now has a majority. If this response makes a majority
     /// impossible, calls [`on_election_lost`](Self::on_election_lost).
-    pub(super) fn count_vote(&mut self, response: RequestVoteResponse, phase: Phase, cx: &mut Cx<'_>) -> bool {
+    pub(super) fn count_vote(&mut self, from: ReplicaId, response: RequestVoteResponse, cx: &mut Cx<'_>) -> bool {
         let (Role::PreCandidate(tally) | Role::Candidate(tally)) = &mut self.role else { return false };
-        let (from, granted, pre_vote) = (response.voter_id, response.vote_granted, phase == Phase::PreVote);
+        let (granted, pre_vote) = (response.vote_granted, response.phase == Phase::PreVote);
         let (voters, could_win) = (self.voters, tally.can_win(self.voters));
         if granted {
             tally.granted.insert(from);

@@ -1,15 +1,24 @@
 //! The term and the index that identify a log entry.
 
+use crate::raft::digest::Encoder;
 use crate::raft::projection::LogEnd;
+use serde::Serialize;
 
 /// Identifies an entry (§5.3). Ids are ordered by term and then by index, so the log with the greater last id is more
 /// up-to-date (§5.4.1).
-///
-/// Public types carry the same pair as a tuple, [`LogPosition`](super::LogPosition).
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) struct EntryId {
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
+// The npm package reports an id as `[term, index]`.
+#[serde(into = "(u32, u64)")]
+pub struct EntryId {
     pub term: u32,
     pub index: u64,
+}
+
+impl EntryId {
+    pub(super) fn encode(self, out: &mut Encoder) {
+        out.u32(self.term);
+        out.u64(self.index);
+    }
 }
 
 impl From<(u32, u64)> for EntryId {

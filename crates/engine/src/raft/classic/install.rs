@@ -3,10 +3,10 @@
 //! Each node takes its snapshots independently. If a follower needs entries that the leader has compacted, the leader
 //! sends its snapshot instead, one chunk at a time.
 
-use super::arguments::{InstallSnapshot, InstallSnapshotResponse};
+use super::arguments::{AppendEntriesResponse, AppendOutcome, InstallSnapshot, InstallSnapshotResponse};
 use super::entry_id::EntryId;
 use super::members::Members;
-use super::message::{AppendOutcome, ClassicMessage};
+use super::message::ClassicMessage;
 use super::note::Note;
 use super::replica::{ClassicReplica, Cx};
 use super::rule::Rule;
@@ -21,7 +21,7 @@ use std::sync::Arc;
 impl ClassicReplica {
     /// lastIncludedIndex of the latest snapshot; 0 without one.
     pub(super) fn snapshot_index(&self) -> u64 {
-        self.snapshot.as_ref().map_or(0, |snapshot| snapshot.last_included().index)
+        self.snapshot.as_ref().map_or(0, |snapshot| snapshot.last_included.index)
     }
 
     /// Takes a snapshot of the state machine, and discards the entries that it covers, except the last `snapshot_keep`.
@@ -39,7 +39,7 @@ impl ClassicReplica {
         };
         let sessions = if self.options.enforces(Rule::SessionsInSnapshot) { self.listener.sessions() } else { &[] };
         self.snapshot = Some(Arc::new(Snapshot {
-            last: (term, index),
+            last_included: EntryId { term, index },
             members: self.members.as_of(index),
             map: self.listener.map().to_vec(),
             sessions: sessions.to_vec(),
@@ -66,15 +66,20 @@ impl ClassicReplica {
         applied!(
             rulebook::SEND_SNAPSHOT,
             ["follower" = follower],
-            ["nextIndex" = progress.next, "lastIncludedIndex" = snapshot.last_included().index]
+            ["nextIndex" = progress.next, "lastIncludedIndex" = snapshot.last_included.index]
         );
-        cx.note(Note::ChunkSent { to: follower, last: snapshot.last_included().index, chunk, chunks });
-        cx.send(follower, ClassicMessage::InstallSnapshot { term, round, snapshot, chunk, chunks });
+        cx.note(Note::ChunkSent { to: follower, last: snapshot.last_included.index, chunk, chunks });
+        cx.send(follower, ClassicMessage::InstallSnapshot(InstallSnapshot { term, snapshot, chunk, chunks, round }));
     }
 
     /// Sends the next chunk that the follower lacks.
-    pub(super) fn on_install_snapshot_response(&mut self, response: InstallSnapshotResponse, cx: &mut Cx<'_>) {
-        let InstallSnapshotResponse { term, follower_id, last_included, chunk, stored, round } = response;
+    pub(super) fn on_install_snapshot_response(
+        &mut self,
+        follower_id: ReplicaId,
+        response: InstallSnapshotResponse,
+        cx: &mut Cx<'_>,
+    ) {
+        let InstallSnapshotResponse { term, last_included, chunk, stored, round } = response;
         if !self.accept_response(follower_id, term, round, cx) {
             return;
         }
@@ -89,26 +94,30 @@ impl ClassicReplica {
     }
 
     /// The receiver of InstallSnapshot (Figure 13).
-    pub(super) fn on_install_snapshot(&mut self, request: InstallSnapshot<'_>, cx: &mut Cx<'_>) {
-        let InstallSnapshot { term, leader_id, snapshot, chunk, chunks, round } = request;
-        // While chunks are missing, the node responds with `Stored`. In every other case it sends an AppendEntries
-        // response, so that a success updates the leader's matchIndex.
-        let response = |term, outcome| ClassicMessage::Appended { term, count: 0, outcome, round };
+    pub(super) fn on_install_snapshot(&mut self, leader_id: ReplicaId, request: &InstallSnapshot, cx: &mut Cx<'_>) {
+        let InstallSnapshot { term, ref snapshot, chunk, chunks, round } = *request;
+        // While chunks are missing, the node sends an InstallSnapshot response. In every other case it sends an
+        // AppendEntries response, so that a success updates the leader's matchIndex.
+        let response = |term, outcome| {
+            let response = AppendEntriesResponse { term, outcome, entry_count: 0, round, is_prev_acknowledged: false };
+            ClassicMessage::AppendEntriesResponse(response)
+        };
         // 1. term must be at least currentTerm.
         if !self.check_leader_term(term, leader_id, cx) {
             return cx.send(leader_id, response(self.current_term, AppendOutcome::Stale));
         }
         self.follow_leader(term, leader_id, cx);
         self.reset_timer_on_acceptance(term, cx);
-        let last = snapshot.last_included();
+        let last = snapshot.last_included;
         if self.check_new_snapshot(last) {
             // 2 to 4. Store the chunk, and wait for more unless the snapshot is complete.
-            let stored = self.store_chunk(request);
+            let stored = self.store_chunk(leader_id, request);
             if stored < chunks {
                 applied!(rulebook::STORE_CHUNK, ["stored" = stored, "chunks" = chunks]);
                 cx.note(Note::ChunkStored { last: last.index, stored, chunks });
-                let (term, last) = (self.current_term, snapshot.last);
-                return cx.send(leader_id, ClassicMessage::Stored { term, round, last, chunk, stored });
+                let response =
+                    InstallSnapshotResponse { term: self.current_term, last_included: last, chunk, stored, round };
+                return cx.send(leader_id, ClassicMessage::InstallSnapshotResponse(response));
             }
             // 5, 7 and 8. Save the snapshot, discard the whole log, and reset the state machine.
             self.install(snapshot, cx);
@@ -137,8 +146,8 @@ impl ClassicReplica {
 
     /// Stores a chunk if it is the next one. Chunk 0 of a different snapshot, or from a different leader, starts a new
     /// transfer. Returns the number of stored chunks of the request's snapshot, which is also the next chunk to send.
-    fn store_chunk(&mut self, request: InstallSnapshot<'_>) -> u8 {
-        let (from, last) = (request.leader_id, request.snapshot.last_included());
+    fn store_chunk(&mut self, from: ReplicaId, request: &InstallSnapshot) -> u8 {
+        let last = request.snapshot.last_included;
         let is_same = |incoming: &IncomingSnapshot| (incoming.from, incoming.last) == (from, last);
         if request.chunk == 0 && !self.incoming_snapshot.as_ref().is_some_and(is_same) {
             self.incoming_snapshot = Some(IncomingSnapshot { from, last, stored: 0 });
@@ -151,7 +160,7 @@ impl ClassicReplica {
 
     /// Replaces the log, the state machine and the configurations with those of the snapshot.
     fn install(&mut self, snapshot: &Arc<Snapshot>, cx: &mut Cx<'_>) {
-        let EntryId { term: epoch, index: end_offset } = snapshot.last_included();
+        let EntryId { term: epoch, index: end_offset } = snapshot.last_included;
         applied!(rulebook::INSTALL_SNAPSHOT, ["lastIncludedIndex" = end_offset], ["lastIncludedTerm" = epoch]);
         self.incoming_snapshot = None;
         self.log = Log::after(EpochEnd { epoch, end_offset });

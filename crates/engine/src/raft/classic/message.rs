@@ -1,96 +1,32 @@
-//! The messages that Raft nodes exchange (Figures 2 and 13 of the paper), and their encoding and display.
+//! The messages that Raft nodes exchange, and their encoding and display.
 //!
-//! Indexes are those of the paper: the first entry has index 1, and 0 precedes it. A response repeats the values that
-//! identify its request, such as prevLogIndex, so that a node does not have to remember the requests that it sent.
+//! Indexes are those of the paper: the first entry has index 1, and 0 precedes it.
 
-use super::snapshot::{LogPosition, Snapshot};
+use super::arguments::{
+    AppendEntries, AppendEntriesResponse, AppendOutcome, InstallSnapshot, InstallSnapshotResponse, Phase, RequestVote,
+    RequestVoteResponse,
+};
+use super::entry_id::EntryId;
 use crate::raft::digest::Encoder;
 use crate::raft::ids::ReplicaId;
 use crate::raft::log::{Entry, Payload, Records, encode_entry};
 use crate::raft::probe::Probe;
 use crate::raft::projection::{Fields, Traffic, Value};
 use crate::raft::projection::{MessageSummary, Verdict};
-use std::sync::Arc;
 
 /// A request or response between the nodes of the paper's Raft.
 #[derive(Clone, Debug)]
 pub enum ClassicMessage {
-    /// RequestVote (§5.2).
-    RequestVote {
-        /// The candidate's term. In a PreVote, the term that the sender would start.
-        term: u32,
-        /// lastLogTerm and lastLogIndex.
-        last: LogPosition,
-        /// Whether this is a PreVote (dissertation §9.6).
-        pre_vote: bool,
-        /// Whether the election is part of a leadership transfer (dissertation §4.2.3).
-        transfer: bool,
-    },
-    /// The response to RequestVote or PreVote.
-    Vote {
-        /// The voter's term. In a granted pre-vote, the requested term.
-        term: u32,
-        /// The term of the request.
-        asked: u32,
-        /// voteGranted.
-        granted: bool,
-        /// Whether the request was a PreVote.
-        pre_vote: bool,
-    },
-    /// AppendEntries (§5.3). Without entries, it is a heartbeat.
-    AppendEntries {
-        /// The leader's term.
-        term: u32,
-        /// prevLogTerm and prevLogIndex: the entry before the new ones.
-        prev_term: u32,
-        prev_index: u64,
-        /// entries[]; `None` in a heartbeat.
-        records: Option<Records>,
-        /// leaderCommit.
-        commit: u64,
-        /// The *heartbeat round*: the number of the latest heartbeat that was sent to confirm leadership for reads
-        /// (dissertation §6.4), or 0 before the first. The highest bit is not part of the number. It is set if the
-        /// follower has already acknowledged `prev_index`, which lets the leader detect lost entries.
-        /// [`Revision::Original`](super::Revision::Original) never sets it.
-        round: u32,
-    },
-    /// The response to AppendEntries.
-    Appended {
-        /// The follower's term.
-        term: u32,
-        /// The number of entries in the request.
-        count: u8,
-        outcome: AppendOutcome,
-        /// The `round` field of the request, unchanged.
-        round: u32,
-    },
-    /// InstallSnapshot (§7), with one chunk. The data is not really split: each message points to the whole snapshot,
-    /// and the chunk numbers simulate the progress of the transfer.
-    InstallSnapshot {
-        term: u32,
-        /// The heartbeat round, as in AppendEntries.
-        round: u32,
-        snapshot: Arc<Snapshot>,
-        /// The number of this chunk, from 0.
-        chunk: u8,
-        /// The total number of chunks.
-        chunks: u8,
-    },
-    /// The response to InstallSnapshot while chunks are missing. Once the follower needs no further chunk, it responds
-    /// with [`Self::Appended`] instead.
-    Stored {
-        term: u32,
-        /// The `round` field of the request.
-        round: u32,
-        /// lastIncludedTerm and lastIncludedIndex.
-        last: LogPosition,
-        /// The chunk of the request.
-        chunk: u8,
-        /// The number of chunks that the follower has stored.
-        stored: u8,
-    },
+    RequestVote(RequestVote),
+    RequestVoteResponse(RequestVoteResponse),
+    AppendEntries(AppendEntries),
+    AppendEntriesResponse(AppendEntriesResponse),
+    InstallSnapshot(InstallSnapshot),
+    InstallSnapshotResponse(InstallSnapshotResponse),
     /// Tells the target of a leadership transfer to start an election immediately (dissertation §3.10).
-    TimeoutNow { term: u32 },
+    TimeoutNow {
+        term: u32,
+    },
     /// A request for a leadership transfer, which a follower forwards to the leader.
     Transfer {
         /// The target; `None` for the voter with the highest matchIndex.
@@ -101,69 +37,11 @@ pub enum ClassicMessage {
         /// Identifies the read. The response repeats it.
         ticket: u32,
     },
-    /// The response to ReadIndex.
-    ReadIndexAnswer {
+    ReadIndexResponse {
         ticket: u32,
         /// The index that the follower must apply before it serves the read; `None` if the responder is not the leader.
         index: Option<u64>,
     },
-}
-
-/// The two values that are packed into the `round` field of AppendEntries, which the response repeats.
-///
-/// A rejection can be late, or it can come from a follower that has lost entries. To tell these apart, the leader must
-/// know whether the follower had acknowledged prevLogIndex when the request was sent. The leader does not remember its
-/// requests, so this flag travels with the request and returns in the response.
-///
-/// The public message type cannot gain a field without breaking compatibility, so the flag is the highest bit of
-/// `round`. Only `number` is displayed and hashed into digests.
-#[derive(Clone, Copy)]
-pub(super) struct Round {
-    /// The heartbeat number that confirms leadership for reads.
-    pub number: u32,
-    /// Whether the follower had already acknowledged prevLogIndex. If so, a rejection proves that it has lost entries.
-    pub is_acknowledged: bool,
-}
-
-impl Round {
-    /// The bit that holds `is_acknowledged`. No simulation is long enough for `number` to reach it.
-    const ACKNOWLEDGED: u32 = 1 << 31;
-}
-
-impl From<u32> for Round {
-    fn from(field: u32) -> Self {
-        Self { number: field & !Self::ACKNOWLEDGED, is_acknowledged: field & Self::ACKNOWLEDGED != 0 }
-    }
-}
-
-impl From<Round> for u32 {
-    fn from(round: Round) -> Self {
-        if round.is_acknowledged { round.number | Round::ACKNOWLEDGED } else { round.number }
-    }
-}
-
-fn encode_round(round: u32, out: &mut Encoder) {
-    let Round { number, .. } = round.into();
-    if number > 0 {
-        out.u32(number);
-    }
-}
-
-/// The result of AppendEntries.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum AppendOutcome {
-    /// Success: the follower's log matches the leader's up to `index`.
-    Matches { index: u64 },
-    /// The consistency check failed: the follower has no entry with prevLogTerm at prevLogIndex.
-    Refused {
-        /// prevLogIndex of the request.
-        prev: u64,
-        /// The term and index from which the leader chooses its next attempt. [`Backtracking`](super::Backtracking)
-        /// describes which entry the follower returns under each setting.
-        hint: LogPosition,
-    },
-    /// The request's term is stale, or the receiver is itself the leader of that term.
-    Stale,
 }
 
 /// The type of a message, as it is displayed.
@@ -193,11 +71,6 @@ pub enum MessageKind {
     Client,
 }
 
-fn encode_position((term, index): LogPosition, out: &mut Encoder) {
-    out.u32(term);
-    out.u64(index);
-}
-
 impl MessageSummary<MessageKind> {
     /// The traffic category of the message.
     #[must_use]
@@ -223,84 +96,91 @@ impl ClassicMessage {
     /// log. Returns `None` for Fetch, which only KRaft has.
     pub fn probe(probe: &Probe) -> Option<Self> {
         match *probe {
-            Probe::Vote { epoch: term, last_epoch, last, is_pre_vote: pre_vote } => {
-                Some(Self::RequestVote { term, last: (last_epoch, last), pre_vote, transfer: false })
+            Probe::Vote { epoch: term, last_epoch, last, is_pre_vote } => {
+                let last_log = EntryId { term: last_epoch, index: last };
+                let phase = if is_pre_vote { Phase::PreVote } else { Phase::Vote };
+                Some(Self::RequestVote(RequestVote { term, last_log, phase, is_transfer: false }))
             }
-            Probe::Append { epoch: term, prev_epoch: prev_term, prev: prev_index, ref entries, commit } => {
+            Probe::Append { epoch: term, prev_epoch, prev, ref entries, commit } => {
                 let entry = |&epoch: &u32| Entry { epoch, starts_batch: true, payload: Payload::NoOp };
-                let records = Records::new(prev_index, entries.iter().map(entry));
-                Some(Self::AppendEntries { term, prev_term, prev_index, records, commit, round: 0 })
+                Some(Self::AppendEntries(AppendEntries {
+                    term,
+                    prev_log: EntryId { term: prev_epoch, index: prev },
+                    entries: Records::new(prev, entries.iter().map(entry)),
+                    leader_commit: commit,
+                    round: 0,
+                    is_prev_acknowledged: false,
+                }))
             }
             Probe::Fetch { .. } => None,
         }
     }
 
-    /// Encodes the message for a [digest](Encoder). Fields that older releases lacked
-    /// are written only if they are set, so that stored digests stay valid.
+    /// Encodes the message for a [digest](Encoder). Stored links contain digests, so this layout must not change.
     pub fn encode(&self, out: &mut Encoder) {
         match self {
-            Self::RequestVote { term, last, pre_vote, transfer } => {
+            Self::RequestVote(request) => {
                 out.u8(0);
-                out.u32(*term);
-                encode_position(*last, out);
-                out.bool(*pre_vote);
-                if *transfer {
+                out.u32(request.term);
+                request.last_log.encode(out);
+                out.bool(request.phase == Phase::PreVote);
+                if request.is_transfer {
                     out.u8(1);
                 }
             }
-            Self::Vote { term, asked, granted, pre_vote } => {
+            Self::RequestVoteResponse(response) => {
                 out.u8(1);
-                out.u32(*term);
+                out.u32(response.term);
                 if !out.is_preview {
-                    out.u32(*asked);
+                    out.u32(response.requested_term);
                 }
-                out.bool(*granted);
-                out.bool(*pre_vote);
+                out.bool(response.vote_granted);
+                out.bool(response.phase == Phase::PreVote);
             }
-            Self::AppendEntries { term, prev_term, prev_index, records, commit, round } => {
+            Self::AppendEntries(request) => {
                 out.u8(2);
-                out.u32(*term);
-                encode_position((*prev_term, *prev_index), out);
-                out.u64(*commit);
-                out.u64(records.as_ref().map_or(0, |records| records.entries().len() as u64));
-                for &entry in records.iter().flat_map(Records::entries) {
+                out.u32(request.term);
+                request.prev_log.encode(out);
+                out.u64(request.leader_commit);
+                out.u64(request.entries().len() as u64);
+                for &entry in request.entries() {
                     encode_entry(entry, out);
                 }
-                encode_round(*round, out);
+                encode_round(request.round, out);
             }
-            Self::Appended { term, count, outcome, round } => {
+            Self::AppendEntriesResponse(response) => {
                 out.u8(3);
-                out.u32(*term);
-                out.u8(*count);
-                match *outcome {
+                out.u32(response.term);
+                out.u8(response.entry_count);
+                match response.outcome {
                     AppendOutcome::Matches { index } => {
                         out.u8(0);
                         out.u64(index);
                     }
-                    AppendOutcome::Refused { prev, hint } => {
+                    AppendOutcome::Refused { prev_log_index, hint } => {
                         out.u8(1);
-                        out.u64(prev);
-                        encode_position(hint, out);
+                        out.u64(prev_log_index);
+                        hint.encode(out);
                     }
                     AppendOutcome::Stale => out.u8(2),
                 }
-                encode_round(*round, out);
+                encode_round(response.round, out);
             }
-            Self::InstallSnapshot { term, round, snapshot, chunk, chunks } => {
+            Self::InstallSnapshot(request) => {
                 out.u8(4);
-                out.u32(*term);
-                out.u32(*round);
-                snapshot.encode(out);
-                out.u8(*chunk);
-                out.u8(*chunks);
+                out.u32(request.term);
+                out.u32(request.round);
+                request.snapshot.encode(out);
+                out.u8(request.chunk);
+                out.u8(request.chunks);
             }
-            Self::Stored { term, round, last, chunk, stored } => {
+            Self::InstallSnapshotResponse(response) => {
                 out.u8(5);
-                out.u32(*term);
-                out.u32(*round);
-                encode_position(*last, out);
-                out.u8(*chunk);
-                out.u8(*stored);
+                out.u32(response.term);
+                out.u32(response.round);
+                response.last_included.encode(out);
+                out.u8(response.chunk);
+                out.u8(response.stored);
             }
             Self::TimeoutNow { term } => {
                 out.u8(6);
@@ -314,7 +194,7 @@ impl ClassicMessage {
                 out.u8(8);
                 out.u32(*ticket);
             }
-            Self::ReadIndexAnswer { ticket, index } => {
+            Self::ReadIndexResponse { ticket, index } => {
                 out.u8(9);
                 out.u32(*ticket);
                 out.option(*index);
@@ -327,29 +207,39 @@ impl ClassicMessage {
     pub fn summary(&self) -> MessageSummary<MessageKind> {
         let summary = |kind, epoch: u32, verdict| MessageSummary { kind, epoch, verdict, entries: 0 };
         match self {
-            Self::RequestVote { term, pre_vote: true, .. } => summary(MessageKind::PreVote, *term, Verdict::REQUEST),
-            Self::RequestVote { term, .. } => summary(MessageKind::RequestVote, *term, Verdict::REQUEST),
-            Self::Vote { term, granted, .. } => {
-                summary(MessageKind::Vote, *term, if *granted { Verdict::Granted } else { Verdict::Refused })
+            Self::RequestVote(request) => match request.phase {
+                Phase::PreVote => summary(MessageKind::PreVote, request.term, Verdict::REQUEST),
+                Phase::Vote => summary(MessageKind::RequestVote, request.term, Verdict::REQUEST),
+            },
+            Self::RequestVoteResponse(response) => {
+                let verdict = if response.vote_granted { Verdict::Granted } else { Verdict::Refused };
+                summary(MessageKind::Vote, response.term, verdict)
             }
-            Self::AppendEntries { term, records: None, .. } => summary(MessageKind::Heartbeat, *term, Verdict::REQUEST),
-            Self::AppendEntries { term, records: Some(records), .. } => {
-                let entries = u8::try_from(records.entries().len()).unwrap_or(u8::MAX);
-                MessageSummary { entries, ..summary(MessageKind::AppendEntries, *term, Verdict::REQUEST) }
+            Self::AppendEntries(AppendEntries { term, entries: None, .. }) => {
+                summary(MessageKind::Heartbeat, *term, Verdict::REQUEST)
             }
-            Self::Appended { term, count, outcome, .. } => {
-                let verdict = match outcome {
+            Self::AppendEntries(request) => {
+                let entries = u8::try_from(request.entries().len()).unwrap_or(u8::MAX);
+                MessageSummary { entries, ..summary(MessageKind::AppendEntries, request.term, Verdict::REQUEST) }
+            }
+            Self::AppendEntriesResponse(response) => {
+                let verdict = match response.outcome {
                     AppendOutcome::Matches { .. } => Verdict::ACKNOWLEDGED,
                     AppendOutcome::Refused { .. } | AppendOutcome::Stale => Verdict::Refused,
                 };
-                MessageSummary { entries: *count, ..summary(MessageKind::Appended, *term, verdict) }
+                MessageSummary {
+                    entries: response.entry_count,
+                    ..summary(MessageKind::Appended, response.term, verdict)
+                }
             }
-            Self::InstallSnapshot { term, .. } => summary(MessageKind::InstallSnapshot, *term, Verdict::REQUEST),
-            Self::Stored { term, .. } => summary(MessageKind::Stored, *term, Verdict::ACKNOWLEDGED),
+            Self::InstallSnapshot(request) => summary(MessageKind::InstallSnapshot, request.term, Verdict::REQUEST),
+            Self::InstallSnapshotResponse(response) => {
+                summary(MessageKind::Stored, response.term, Verdict::ACKNOWLEDGED)
+            }
             Self::TimeoutNow { term } => summary(MessageKind::TimeoutNow, *term, Verdict::REQUEST),
             Self::Transfer { .. } => summary(MessageKind::Transfer, 0, Verdict::REQUEST),
             Self::ReadIndex { .. } => summary(MessageKind::ReadIndex, 0, Verdict::REQUEST),
-            Self::ReadIndexAnswer { index, .. } => {
+            Self::ReadIndexResponse { index, .. } => {
                 let verdict = if index.is_some() { Verdict::Granted } else { Verdict::Refused };
                 summary(MessageKind::ReadIndexAnswer, 0, verdict)
             }
@@ -360,63 +250,63 @@ impl ClassicMessage {
     /// names.
     pub fn fields(&self, put: &mut Fields<'_>) {
         match self {
-            Self::RequestVote { term, last: (last_term, last_index), pre_vote, transfer } => {
-                put("term", Value::Number((*term).into()));
-                put("lastLogTerm", Value::Number((*last_term).into()));
-                put("lastLogIndex", Value::Number(*last_index));
-                if *pre_vote {
+            Self::RequestVote(request) => {
+                put("term", Value::Number(request.term.into()));
+                put("lastLogTerm", Value::Number(request.last_log.term.into()));
+                put("lastLogIndex", Value::Number(request.last_log.index));
+                if request.phase == Phase::PreVote {
                     put("preVote", Value::Yes(true));
                 }
-                if *transfer {
+                if request.is_transfer {
                     put("leadershipTransfer", Value::Yes(true));
                 }
             }
-            Self::Vote { term, granted, .. } => {
-                put("term", Value::Number((*term).into()));
-                put("voteGranted", Value::Yes(*granted));
+            Self::RequestVoteResponse(response) => {
+                put("term", Value::Number(response.term.into()));
+                put("voteGranted", Value::Yes(response.vote_granted));
             }
-            Self::AppendEntries { term, prev_term, prev_index, records, commit, round } => {
-                put("term", Value::Number((*term).into()));
-                put("prevLogTerm", Value::Number((*prev_term).into()));
-                put("prevLogIndex", Value::Number(*prev_index));
-                put("entries[]", Value::Records(records.clone()));
-                put("leaderCommit", Value::Number(*commit));
-                put_round(*round, put);
+            Self::AppendEntries(request) => {
+                put("term", Value::Number(request.term.into()));
+                put("prevLogTerm", Value::Number(request.prev_log.term.into()));
+                put("prevLogIndex", Value::Number(request.prev_log.index));
+                put("entries[]", Value::Records(request.entries.clone()));
+                put("leaderCommit", Value::Number(request.leader_commit));
+                put_round(request.round, put);
             }
-            Self::Appended { term, outcome, round, .. } => {
-                put("term", Value::Number((*term).into()));
-                put("success", Value::Yes(matches!(outcome, AppendOutcome::Matches { .. })));
-                match *outcome {
+            Self::AppendEntriesResponse(response) => {
+                put("term", Value::Number(response.term.into()));
+                put("success", Value::Yes(matches!(response.outcome, AppendOutcome::Matches { .. })));
+                match response.outcome {
                     AppendOutcome::Matches { index } => put("matches up to", Value::Number(index)),
-                    AppendOutcome::Refused { prev, hint: (hint_term, hint_index) } => {
-                        put("of prevLogIndex", Value::Number(prev));
-                        put("hint: term", Value::Number(hint_term.into()));
-                        put("hint: index", Value::Number(hint_index));
+                    AppendOutcome::Refused { prev_log_index, hint } => {
+                        put("of prevLogIndex", Value::Number(prev_log_index));
+                        put("hint: term", Value::Number(hint.term.into()));
+                        put("hint: index", Value::Number(hint.index));
                     }
                     AppendOutcome::Stale => {}
                 }
-                put_round(*round, put);
+                put_round(response.round, put);
             }
-            Self::InstallSnapshot { term, round, snapshot, chunk, chunks } => {
+            Self::InstallSnapshot(InstallSnapshot { term, snapshot, chunk, chunks, round }) => {
                 put("term", Value::Number((*term).into()));
-                put("lastIncludedTerm", Value::Number(snapshot.last_included().term.into()));
-                put("lastIncludedIndex", Value::Number(snapshot.last_included().index));
+                put("lastIncludedTerm", Value::Number(snapshot.last_included.term.into()));
+                put("lastIncludedIndex", Value::Number(snapshot.last_included.index));
                 put("offset", Value::Number((*chunk).into()));
                 put("done", Value::Yes(chunk + 1 == *chunks));
                 put("data[]", Value::Map(snapshot.map.clone()));
                 put_round(*round, put);
             }
-            Self::Stored { term, round, last: (_, last_index), chunk, stored } => {
-                put("term", Value::Number((*term).into()));
-                put("lastIncludedIndex", Value::Number(*last_index));
-                put("of offset", Value::Number((*chunk).into()));
-                put("stored", Value::Number((*stored).into()));
-                put_round(*round, put);
+            Self::InstallSnapshotResponse(response) => {
+                put("term", Value::Number(response.term.into()));
+                put("lastIncludedIndex", Value::Number(response.last_included.index));
+                put("of offset", Value::Number(response.chunk.into()));
+                put("stored", Value::Number(response.stored.into()));
+                put_round(response.round, put);
             }
             Self::TimeoutNow { term } => put("term", Value::Number((*term).into())),
             Self::Transfer { to } => put("to", Value::Node(*to)),
             Self::ReadIndex { .. } => {}
-            Self::ReadIndexAnswer { index, .. } => match index {
+            Self::ReadIndexResponse { index, .. } => match index {
                 Some(index) => put("readIndex", Value::Number(*index)),
                 None => put("leads", Value::Yes(false)),
             },
@@ -424,11 +314,17 @@ impl ClassicMessage {
     }
 }
 
+/// Encodes the heartbeat round, unless it is 0.
+fn encode_round(round: u32, out: &mut Encoder) {
+    if round > 0 {
+        out.u32(round);
+    }
+}
+
 /// Lists the heartbeat round, unless it is 0.
 fn put_round(round: u32, put: &mut Fields<'_>) {
-    let Round { number, .. } = round.into();
-    if number > 0 {
-        put("round", Value::Number(number.into()));
+    if round > 0 {
+        put("round", Value::Number(round.into()));
     }
 }
 

@@ -1,11 +1,7 @@
 //! Raft as in the paper, in which the leader pushes entries to its followers.
 //!
-//! The rules and the private RPC types in `arguments` use the names of Figure 2 of the extended paper. Several public
-//! types have other names, which must stay for compatibility, such as [`ClassicMessage::Appended`] for the
-//! AppendEntries response and [`Progress::matched`] for matchIndex. Their comments give the paper's terms.
-//!
-//! Section numbers refer to that paper unless Ongaro's dissertation is named. Start reading with the handlers of the
-//! two RPCs.
+//! The rules and the messages use the names of Figure 2 of the extended paper. Section numbers refer to that paper
+//! unless Ongaro's dissertation is named. Start reading with the handlers of the two RPCs.
 //!
 //! | Figure 2 | File |
 //! | --- | --- |
@@ -72,14 +68,19 @@ mod variant;
 mod waiting;
 
 pub use crate::compat::classic::*;
+pub use arguments::{
+    AppendEntries, AppendEntriesResponse, AppendOutcome, InstallSnapshot, InstallSnapshotResponse, Phase, RequestVote,
+    RequestVoteResponse,
+};
+pub use entry_id::EntryId;
 pub use members::{Configuration, Members};
-pub use message::{AppendOutcome, ClassicMessage, MessageKind};
+pub use message::{ClassicMessage, MessageKind};
 pub use note::{Cause, ChangeEnd, Note, Refusal};
 pub use options::{Revision, RuleOptions};
 pub use progress::Progress;
 pub use replica::ClassicReplica;
 pub use rule::Rule;
 pub use settings::{Backtracking, ClassicSettings, Reads, Rules, WhenRefused};
-pub use snapshot::{LogPosition, Snapshot};
+pub use snapshot::Snapshot;
 pub use state::{Disk, Role, Tally};
 pub use variant::{Impact, Quorum, Variant};

@@ -3,8 +3,8 @@
 //! A node emits notes as it handles an event, and the user interface turns them into sentences. They do not affect the
 //! protocol, and this module contains no display text. Section numbers refer to the extended Raft paper.
 
+use super::entry_id::EntryId;
 use super::members::Configuration;
-use super::snapshot::LogPosition;
 use crate::raft::ids::{ReplicaId, ReplicaSet};
 use crate::raft::projection::RoleKind;
 use crate::raft::projection::{LogEnd, NoteCategory, NoteSummary, RoleChange};
@@ -167,7 +167,7 @@ pub enum Note {
     /// A follower rejected an AppendEntries that failed the consistency check (§5.3).
     Mismatch {
         /// prevLogTerm and prevLogIndex.
-        prev: LogPosition,
+        prev: EntryId,
         /// The term of the follower's entry at prevLogIndex; 0 if it has none.
         has: u32,
     },

@@ -10,6 +10,7 @@ use super::rule::Rule;
 use super::rulebook;
 use super::state::{Role, Tally};
 use crate::raft::checks::{applied, check};
+use crate::raft::ids::ReplicaId;
 
 impl ClassicReplica {
     /// Asks the other voters whether they would vote for this node in the next term.
@@ -22,9 +23,9 @@ impl ClassicReplica {
         self.request_votes(Phase::PreVote, term, Cause::ElectionTimeout, cx);
     }
 
-    pub(super) fn on_pre_vote(&self, request: RequestVote, cx: &mut Cx<'_>) {
-        let (to, theirs, ours) = (request.candidate_id, request.last_log.into(), self.last_entry().into());
-        let refusal = self.pre_vote_refusal(request, cx);
+    pub(super) fn on_pre_vote(&self, to: ReplicaId, request: RequestVote, cx: &mut Cx<'_>) {
+        let (theirs, ours) = (request.last_log.into(), self.last_entry().into());
+        let refusal = self.pre_vote_refusal(to, request, cx);
         // A granted pre-vote carries the requested term, and a rejection the voter's own.
         let term = if refusal.is_none() { request.term } else { self.current_term };
         match refusal {
@@ -34,30 +35,36 @@ impl ClassicReplica {
             }
             Some(refusal) => cx.note(Note::Refused { to, term, pre_vote: true, why: refusal, theirs, ours }),
         }
-        cx.send(to, ClassicMessage::Vote { term, asked: request.term, granted: refusal.is_none(), pre_vote: true });
+        let response = RequestVoteResponse {
+            term,
+            vote_granted: refusal.is_none(),
+            requested_term: request.term,
+            phase: Phase::PreVote,
+        };
+        cx.send(to, ClassicMessage::RequestVoteResponse(response));
     }
 
     /// The reason to reject a PreVote; `None` if it is granted. These are the checks of RequestVote, and one for recent
     /// contact with a leader.
-    fn pre_vote_refusal(&self, request: RequestVote, cx: &Cx<'_>) -> Option<Refusal> {
+    fn pre_vote_refusal(&self, candidate_id: ReplicaId, request: RequestVote, cx: &Cx<'_>) -> Option<Refusal> {
         if !self.check_term(request.term) {
             return Some(Refusal::OldTerm);
         }
-        if !self.check_no_leader_contact(&rulebook::PRE_VOTE_CONTACT, request.candidate_id, cx)
+        if !self.check_no_leader_contact(&rulebook::PRE_VOTE_CONTACT, candidate_id, cx)
             && self.options.enforces(Rule::PreVoteLease)
         {
             return Some(Refusal::LeaderLives);
         }
         // The node's vote in the current term matters only if the request is for that same term.
         if request.term == self.current_term
-            && let Some(other) = self.conflicting_vote(request.candidate_id)
+            && let Some(other) = self.conflicting_vote(candidate_id)
         {
             return Some(Refusal::VotedFor(other));
         }
         (!self.check_up_to_date(request.last_log)).then_some(Refusal::LogBehind)
     }
 
-    pub(super) fn on_pre_vote_response(&mut self, response: RequestVoteResponse, cx: &mut Cx<'_>) {
+    pub(super) fn on_pre_vote_response(&mut self, voter_id: ReplicaId, response: RequestVoteResponse, cx: &mut Cx<'_>) {
         let RequestVoteResponse { term, vote_granted, requested_term, .. } = response;
         let next_term = self.current_term + 1;
         // A granted pre-vote carries the next term, which has not started yet, so the node does not adopt it. Any other
@@ -71,7 +78,7 @@ impl ClassicReplica {
             // This call only records the check for display.
             self.check_current_election(requested_term);
             applied!(rulebook::ALREADY_WON);
-            return cx.note(Note::Late { from: response.voter_id });
+            return cx.note(Note::Late { from: voter_id });
         }
         // A PreVote for any term but the next one was sent before this node's term changed.
         if !check!(
@@ -79,15 +86,15 @@ impl ClassicReplica {
             requested_term == next_term,
             ["term" = requested_term, "nextTerm" = next_term]
         ) {
-            return cx.note(Note::Late { from: response.voter_id });
+            return cx.note(Note::Late { from: voter_id });
         }
         // The node may have stopped collecting pre-votes, for example because it heard from a leader. A granted
         // pre-vote counts only if it carries the next term.
         if !matches!(self.role, Role::PreCandidate(_)) || vote_granted && !is_granted_for_next_term {
             applied!(rulebook::LEFT_ELECTION);
-            return cx.note(Note::Late { from: response.voter_id });
+            return cx.note(Note::Late { from: voter_id });
         }
-        if self.count_vote(response, Phase::PreVote, cx) {
+        if self.count_vote(voter_id, response, cx) {
             self.start_election(Cause::MajorityWould, cx);
         }
     }

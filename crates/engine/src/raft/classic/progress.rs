@@ -26,7 +26,7 @@ pub(super) struct Rejection {
     /// The prevLogIndex that the follower's backtracking hint suggests for the next attempt.
     pub hinted_index: u64,
     /// Whether the follower had acknowledged prevLogIndex before the request was sent.
-    pub is_acknowledged: bool,
+    pub is_prev_acknowledged: bool,
 }
 
 /// What a response has done to a follower's [`Progress`], which decides what the leader does next.
@@ -156,7 +156,7 @@ impl Progress {
         // The transfer must continue if the follower is still behind the snapshot, and the entries that it needs next
         // have been compacted.
         let needs_snapshot = self.sending.as_ref().is_some_and(|transfer| {
-            match_index < transfer.snapshot.last_included().index && match_index < log_start_index
+            match_index < transfer.snapshot.last_included.index && match_index < log_start_index
         });
         if !needs_snapshot {
             self.sending = None;
@@ -167,7 +167,7 @@ impl Progress {
 
     /// Lowers nextIndex after a failed consistency check (§5.3), unless the rejection is out of date.
     pub(super) fn record_rejection(&mut self, rejection: Rejection, options: RuleOptions) -> Update {
-        let Rejection { follower, prev_log_index, hinted_index, is_acknowledged } = rejection;
+        let Rejection { follower, prev_log_index, hinted_index, is_prev_acknowledged } = rejection;
         let Self { next: next_index, matched: match_index, .. } = *self;
         let new_prev_log_index = if self.sending.is_some() {
             // A snapshot transfer is in progress, and the leader sends no AppendEntries until it ends.
@@ -184,7 +184,7 @@ impl Progress {
                 // The response belongs to an earlier attempt.
                 return Update::NothingNew;
             }
-        } else if is_acknowledged {
+        } else if is_prev_acknowledged {
             // The follower had acknowledged this index before the request was sent, so it has lost entries. The leader
             // no longer knows how much of its log matches.
             applied!(
@@ -220,7 +220,7 @@ impl Progress {
     /// sent last. Returns whether it has.
     pub(super) fn advance_transfer(&mut self, last_included: EntryId, chunk: u8, stored: u8) -> bool {
         let Some(transfer) = &mut self.sending else { return false };
-        let is_current = transfer.snapshot.last_included() == last_included && transfer.chunk == chunk;
+        let is_current = transfer.snapshot.last_included == last_included && transfer.chunk == chunk;
         if is_current {
             transfer.chunk = stored;
         }

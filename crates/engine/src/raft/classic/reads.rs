@@ -194,7 +194,7 @@ impl ClassicReplica {
                 Reader::Client { ticket, key } => self.wait_for_applied(ticket, index, key, cx),
                 Reader::Follower { id, ticket } => {
                     applied!(rulebook::SEND_READ_INDEX, ["follower" = id], ["readIndex" = index]);
-                    cx.send(id, ClassicMessage::ReadIndexAnswer { ticket, index: Some(index) });
+                    cx.send(id, ClassicMessage::ReadIndexResponse { ticket, index: Some(index) });
                 }
             }
             false
@@ -234,7 +234,7 @@ impl ClassicReplica {
             self.extensions.reads.push(Read { reader: Reader::Follower { id: from, ticket }, index_and_round: None });
             self.serve_reads(cx);
         } else {
-            cx.send(from, ClassicMessage::ReadIndexAnswer { ticket, index: None });
+            cx.send(from, ClassicMessage::ReadIndexResponse { ticket, index: None });
         }
     }
 
@@ -293,7 +293,7 @@ impl ClassicReplica {
                     self.respond_to_client(ticket, ClientResponse::NotLeader { leader: self.leader() }, cx);
                 }
                 Reader::Follower { id, ticket } => {
-                    cx.send(id, ClassicMessage::ReadIndexAnswer { ticket, index: None });
+                    cx.send(id, ClassicMessage::ReadIndexResponse { ticket, index: None });
                 }
             }
         }

@@ -11,9 +11,7 @@
 //! - A leader only appends to its log.
 //! - Election timeouts are whole milliseconds in [minimum, maximum), or the minimum if the two are equal.
 
-use super::arguments::{
-    AppendEntries, AppendEntriesResponse, InstallSnapshot, InstallSnapshotResponse, RequestVote, RequestVoteResponse,
-};
+use super::arguments::Phase;
 use super::entry_id::EntryId;
 use super::extensions::{Change, LeaderExtensions};
 use super::leader_state::LeaderState;
@@ -25,7 +23,7 @@ use super::progress::Progress;
 use super::rule::Rule;
 use super::rulebook;
 use super::settings::{ClassicSettings, Reads};
-use super::snapshot::{IncomingSnapshot, LogPosition, Snapshot};
+use super::snapshot::{IncomingSnapshot, Snapshot};
 use super::state::{Disk, Role};
 use super::variant::Variant;
 use super::waiting::PendingRequest;
@@ -171,12 +169,6 @@ impl ClassicReplica {
         self.snapshot.as_deref()
     }
 
-    /// lastLogTerm and lastLogIndex.
-    #[must_use]
-    pub fn last(&self) -> LogPosition {
-        self.last_entry().into()
-    }
-
     /// The leader of the current term, if the node knows it.
     #[must_use]
     pub const fn leader(&self) -> Option<ReplicaId> {
@@ -196,7 +188,9 @@ impl ClassicReplica {
         LeaderState::of(self.id, &self.role, self.last_index().min(self.sync_limit.end))
     }
 
-    pub(super) fn last_entry(&self) -> EntryId {
+    /// lastLogTerm and lastLogIndex.
+    #[must_use]
+    pub fn last_entry(&self) -> EntryId {
         EntryId { term: self.term_at(self.last_index()).unwrap_or(0), index: self.last_index() }
     }
 
@@ -386,7 +380,7 @@ impl Replica for ClassicReplica {
         let options = cx.settings.off;
         let members = if members.is_empty() { Members::since((0, cx.settings.initial(replicas))) } else { members };
         // The entries that a snapshot covers are committed.
-        let snapshot_index = snapshot.as_ref().map_or(0, |snapshot| snapshot.last_included().index);
+        let snapshot_index = snapshot.as_ref().map_or(0, |snapshot| snapshot.last_included.index);
         // Before it restarted, the node may have acknowledged a heartbeat on which a lease still depends. In term 0 it
         // has never heard from a leader.
         let assumes_leader_contact =
@@ -460,38 +454,18 @@ impl Replica for ClassicReplica {
     fn handle(&mut self, from: ReplicaId, message: ClassicMessage, cx: &mut Cx<'_>) {
         self.options = cx.settings.off;
         match message {
-            ClassicMessage::RequestVote { term, last, pre_vote, transfer } => {
-                let request = RequestVote { term, candidate_id: from, last_log: last.into(), is_transfer: transfer };
-                if pre_vote { self.on_pre_vote(request, cx) } else { self.on_request_vote(request, cx) }
-            }
-            ClassicMessage::Vote { term, asked, granted, pre_vote } => {
-                let response =
-                    RequestVoteResponse { term, vote_granted: granted, voter_id: from, requested_term: asked };
-                if pre_vote {
-                    self.on_pre_vote_response(response, cx);
-                } else {
-                    self.on_request_vote_response(response, cx);
-                }
-            }
-            ClassicMessage::AppendEntries { term, prev_term, prev_index, records, commit, round } => {
-                let entries = records.as_ref().map_or(&[][..], |records| records.entries());
-                let prev_log = EntryId { term: prev_term, index: prev_index };
-                let request = AppendEntries { term, leader_id: from, prev_log, entries, leader_commit: commit, round };
-                self.on_append_entries(request, cx);
-            }
-            ClassicMessage::Appended { term, outcome, round, .. } => {
-                let response = AppendEntriesResponse { term, outcome, follower_id: from, round: round.into() };
-                self.on_append_entries_response(response, cx);
-            }
-            ClassicMessage::InstallSnapshot { term, round, snapshot, chunk, chunks } => {
-                let request = InstallSnapshot { term, leader_id: from, snapshot: &snapshot, chunk, chunks, round };
-                self.on_install_snapshot(request, cx);
-            }
-            ClassicMessage::Stored { term, round, last, chunk, stored } => {
-                let last_included = last.into();
-                let response = InstallSnapshotResponse { term, follower_id: from, last_included, chunk, stored, round };
-                self.on_install_snapshot_response(response, cx);
-            }
+            ClassicMessage::RequestVote(request) => match request.phase {
+                Phase::PreVote => self.on_pre_vote(from, request, cx),
+                Phase::Vote => self.on_request_vote(from, request, cx),
+            },
+            ClassicMessage::RequestVoteResponse(response) => match response.phase {
+                Phase::PreVote => self.on_pre_vote_response(from, response, cx),
+                Phase::Vote => self.on_request_vote_response(from, response, cx),
+            },
+            ClassicMessage::AppendEntries(request) => self.on_append_entries(from, &request, cx),
+            ClassicMessage::AppendEntriesResponse(response) => self.on_append_entries_response(from, response, cx),
+            ClassicMessage::InstallSnapshot(request) => self.on_install_snapshot(from, &request, cx),
+            ClassicMessage::InstallSnapshotResponse(response) => self.on_install_snapshot_response(from, response, cx),
             ClassicMessage::TimeoutNow { term } => self.on_timeout_now(from, term, cx),
             ClassicMessage::Transfer { to } => {
                 // The follower that forwarded the request expects no response.
@@ -500,7 +474,7 @@ impl Replica for ClassicReplica {
                 }
             }
             ClassicMessage::ReadIndex { ticket } => self.on_read_index(from, ticket, cx),
-            ClassicMessage::ReadIndexAnswer { ticket, index } => self.on_read_index_response(ticket, index, cx),
+            ClassicMessage::ReadIndexResponse { ticket, index } => self.on_read_index_response(ticket, index, cx),
         }
     }
 
@@ -642,7 +616,7 @@ impl Replica for ClassicReplica {
         put("lastApplied", Value::Number(self.listener.next_offset()));
         put("state machine", Value::Map(self.listener.map().to_vec()));
         if let Some(snapshot) = &self.snapshot {
-            put("snapshot up to", Value::Number(snapshot.last_included().index));
+            put("snapshot up to", Value::Number(snapshot.last_included.index));
             put("log after", Value::Number(self.log.start().end_offset));
         }
         let (index, members) = self.members.latest();

@@ -6,10 +6,10 @@
 //! [`Progress`] updates a follower's nextIndex (`next`) and matchIndex (`matched`), and handles flow control and late
 //! responses.
 
-use super::arguments::{AppendEntriesResponse, OutgoingAppendEntries};
+use super::arguments::{AppendEntries, AppendEntriesResponse, AppendOutcome};
 use super::entry_id::EntryId;
 use super::leader_state::LeaderState;
-use super::message::{AppendOutcome, ClassicMessage, Round};
+use super::message::ClassicMessage;
 use super::note::{Cause, Note};
 use super::options::{Revision, RuleOptions};
 use super::progress::{Progress, Rejection, Update};
@@ -94,22 +94,27 @@ impl ClassicReplica {
         }
         progress.mark_in_flight(follower, count, self.options);
 
-        // `is_acknowledged` travels in the request, and the response repeats it. If it is set, a rejection proves that
-        // the follower has lost entries. `Revision::Original` never sets it, and so does not repair such a loss.
-        let is_acknowledged = prev_log_index <= match_index && self.options.revision() != Revision::Original;
-        let request = OutgoingAppendEntries {
+        // `Revision::Original` never sets this flag, and so does not repair a follower that has lost entries.
+        let is_prev_acknowledged = prev_log_index <= match_index && self.options.revision() != Revision::Original;
+        let request = AppendEntries {
             term: self.current_term,
             prev_log: EntryId { term: self.term_at(prev_log_index).unwrap_or(0), index: prev_log_index },
             entries,
             leader_commit: self.commit_index,
-            round: Round { number: self.extensions.round, is_acknowledged },
+            round: self.extensions.round,
+            is_prev_acknowledged,
         };
-        cx.send(follower, ClassicMessage::from(request));
+        cx.send(follower, ClassicMessage::AppendEntries(request));
     }
 
-    pub(super) fn on_append_entries_response(&mut self, response: AppendEntriesResponse, cx: &mut Cx<'_>) {
-        let AppendEntriesResponse { term, outcome, follower_id: follower, round } = response;
-        if !self.accept_response(follower, term, round.number, cx) {
+    pub(super) fn on_append_entries_response(
+        &mut self,
+        follower: ReplicaId,
+        response: AppendEntriesResponse,
+        cx: &mut Cx<'_>,
+    ) {
+        let AppendEntriesResponse { term, outcome, round, is_prev_acknowledged, .. } = response;
+        if !self.accept_response(follower, term, round, cx) {
             return;
         }
         let (last_index, log_start_index, options) = (self.last_index(), self.log_start_index(), self.options);
@@ -118,10 +123,9 @@ impl ClassicReplica {
                 let Some(progress) = self.role.progress_mut(follower) else { return };
                 progress.record_success(follower, index, last_index, log_start_index, options)
             }
-            AppendOutcome::Refused { prev: prev_log_index, hint } => {
-                let hinted_index = self.hinted_prev_index(hint.into(), cx.settings.backtracking);
-                let rejection =
-                    Rejection { follower, prev_log_index, hinted_index, is_acknowledged: round.is_acknowledged };
+            AppendOutcome::Refused { prev_log_index, hint } => {
+                let hinted_index = self.hinted_prev_index(hint, cx.settings.backtracking);
+                let rejection = Rejection { follower, prev_log_index, hinted_index, is_prev_acknowledged };
                 let Some(progress) = self.role.progress_mut(follower) else { return };
                 progress.record_rejection(rejection, options)
             }

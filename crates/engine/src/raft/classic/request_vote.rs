@@ -4,7 +4,7 @@
 //! for display, with `check!` and `applied!`. They also contain the deviations that a user can select to see what
 //! breaks: a disabled [`Rule`] or a [`Variant`]. Both are off by default.
 
-use super::arguments::RequestVote;
+use super::arguments::{RequestVote, RequestVoteResponse};
 use super::entry_id::EntryId;
 use super::message::ClassicMessage;
 use super::note::{Cause, Note, Refusal};
@@ -17,10 +17,10 @@ use crate::raft::checks::{ProtocolRule, applied, check};
 use crate::raft::ids::ReplicaId;
 
 impl ClassicReplica {
-    pub(super) fn on_request_vote(&mut self, request: RequestVote, cx: &mut Cx<'_>) {
+    pub(super) fn on_request_vote(&mut self, candidate_id: ReplicaId, request: RequestVote, cx: &mut Cx<'_>) {
         // An addition to Figure 2, if CheckQuorum is enabled: ignore the request while a leader is active (§6).
-        if self.protects_leader(request, cx) {
-            return cx.note(Note::Ignored { from: request.candidate_id, term: request.term });
+        if self.protects_leader(candidate_id, request, cx) {
+            return cx.note(Note::Ignored { from: candidate_id, term: request.term });
         }
 
         // All servers: adopt a higher term, as a follower (§5.1).
@@ -30,30 +30,30 @@ impl ClassicReplica {
 
         // 1. term must be at least currentTerm (§5.1).
         if !self.check_term(request.term) {
-            return self.reject_vote(request, Refusal::OldTerm, cx);
+            return self.reject_vote(candidate_id, request, Refusal::OldTerm, cx);
         }
 
         // 2. votedFor must be empty or candidateId (§5.2), ...
-        if let Some(other) = self.conflicting_vote(request.candidate_id) {
-            return self.reject_vote(request, Refusal::VotedFor(other), cx);
+        if let Some(other) = self.conflicting_vote(candidate_id) {
+            return self.reject_vote(candidate_id, request, Refusal::VotedFor(other), cx);
         }
         // ... and the candidate's log must be at least as up-to-date as this one (§5.4.1).
         if !self.check_up_to_date(request.last_log) {
-            return self.reject_vote(request, Refusal::LogBehind, cx);
+            return self.reject_vote(candidate_id, request, Refusal::LogBehind, cx);
         }
-        self.grant_vote(request, cx);
+        self.grant_vote(candidate_id, request, cx);
     }
 
     /// Whether the request is ignored because a leader is active (dissertation §4.2.3).
-    fn protects_leader(&self, request: RequestVote, cx: &Cx<'_>) -> bool {
+    fn protects_leader(&self, candidate_id: ReplicaId, request: RequestVote, cx: &Cx<'_>) -> bool {
         if !cx.settings.rules.check_quorum || request.term <= self.current_term {
             return false;
         }
         if request.is_transfer {
-            applied!(rulebook::TRANSFER_VOTE, ["candidateId" = request.candidate_id]);
+            applied!(rulebook::TRANSFER_VOTE, ["candidateId" = candidate_id]);
             return false;
         }
-        !self.check_no_leader_contact(&rulebook::LEADER_CONTACT, request.candidate_id, cx)
+        !self.check_no_leader_contact(&rulebook::LEADER_CONTACT, candidate_id, cx)
             && self.options.enforces(Rule::LeaseNeedsVotes)
     }
 
@@ -107,8 +107,8 @@ impl ClassicReplica {
         ) || !self.options.enforces(Rule::CompareLogs)
     }
 
-    fn grant_vote(&mut self, request: RequestVote, cx: &mut Cx<'_>) {
-        let RequestVote { term, candidate_id: to, last_log, .. } = request;
+    fn grant_vote(&mut self, to: ReplicaId, request: RequestVote, cx: &mut Cx<'_>) {
+        let RequestVote { term, last_log, phase, .. } = request;
         if self.voted_for.is_none() {
             self.voted_for = Some(to);
             self.is_vote_unsaved = !self.options.enforces(Rule::VoteOnDisk);
@@ -125,17 +125,20 @@ impl ClassicReplica {
                 Note::Granted { to, term, pre_vote: false, theirs: last_log.into(), ours: self.last_entry().into() }
             }
         });
-        cx.send(to, ClassicMessage::Vote { term: self.current_term, asked: term, granted: true, pre_vote: false });
+        let response = RequestVoteResponse { term: self.current_term, vote_granted: true, requested_term: term, phase };
+        cx.send(to, ClassicMessage::RequestVoteResponse(response));
     }
 
-    fn reject_vote(&mut self, request: RequestVote, refusal: Refusal, cx: &mut Cx<'_>) {
+    fn reject_vote(&mut self, to: ReplicaId, request: RequestVote, refusal: Refusal, cx: &mut Cx<'_>) {
         if self.options.has_variant(Variant::ResetOnAnyVoteRequest) && !self.is_leader() {
             applied!(*Variant::ResetOnAnyVoteRequest.rule());
             self.reset_election_timer(cx);
         }
-        let (to, term) = (request.candidate_id, self.current_term);
+        let term = self.current_term;
         let (theirs, ours) = (request.last_log.into(), self.last_entry().into());
         cx.note(Note::Refused { to, term, pre_vote: false, why: refusal, theirs, ours });
-        cx.send(to, ClassicMessage::Vote { term, asked: request.term, granted: false, pre_vote: false });
+        let response =
+            RequestVoteResponse { term, vote_granted: false, requested_term: request.term, phase: request.phase };
+        cx.send(to, ClassicMessage::RequestVoteResponse(response));
     }
 }

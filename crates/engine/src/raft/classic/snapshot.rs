@@ -8,14 +8,11 @@ use crate::raft::listener::{Session, encode_sessions};
 use crate::raft::log::{EpochEnd, SnapshotContents};
 use std::sync::Arc;
 
-/// The term and index of a log entry.
-pub type LogPosition = (u32, u64);
-
 /// An immutable snapshot, which nodes and messages share.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Snapshot {
     /// lastIncludedTerm and lastIncludedIndex.
-    pub last: LogPosition,
+    pub last_included: EntryId,
     /// The latest configuration as of lastIncludedIndex.
     pub members: IndexedConfiguration,
     /// The contents of the state machine, sorted by key.
@@ -25,19 +22,14 @@ pub struct Snapshot {
 }
 
 impl Snapshot {
-    pub(super) fn last_included(&self) -> EntryId {
-        self.last.into()
-    }
-
     pub(crate) fn contents(&self) -> SnapshotContents<'_> {
-        let EntryId { term, index } = self.last_included();
+        let EntryId { term, index } = self.last_included;
         (EpochEnd { epoch: term, end_offset: index }, &self.map)
     }
 
     pub(super) fn encode(&self, out: &mut Encoder) {
-        let (last, (members_index, configuration)) = (self.last_included(), self.members);
-        out.u32(last.term);
-        out.u64(last.index);
+        let (members_index, configuration) = self.members;
+        self.last_included.encode(out);
         out.u64(members_index);
         configuration.encode(out);
         for &(key, value) in &self.map {

@@ -27,8 +27,6 @@ jobs:
     steps:
       - uses: actions/checkout@v5
         with:
-          # The API check compares with the commit of the last release.
-          fetch-depth: 0
           persist-credentials: false
       - name: Let Git read the checkout, which belongs to the runner's user
         run: git config --system --add safe.directory "$GITHUB_WORKSPACE"

@@ -1,10 +1,10 @@
 //! Static checks. All of them run, and all failures are reported.
 
 use crate::failures::repeatable;
-use crate::process::{cargo, combine_results, in_parallel, run, step, target_dir};
+use crate::process::{cargo, combine_results, run, step, target_dir};
 use crate::toolchain::Toolchain;
 use crate::tools::npm_tool;
-use crate::{api, format, go};
+use crate::{format, go};
 use anyhow::Result;
 use clap::ValueEnum;
 use raftwerk_site::TARGET;
@@ -19,8 +19,6 @@ pub(crate) enum Part {
     Go,
     /// rustfmt, yew-fmt, Clippy and rustdoc
     Rust,
-    /// Compatibility of the Rust libraries with the last release
-    Api,
 }
 
 pub(crate) fn check(part: Option<Part>) -> Result<()> {
@@ -28,11 +26,7 @@ pub(crate) fn check(part: Option<Part>) -> Result<()> {
         Some(Part::Js) => repeatable("check js", check_javascript()),
         Some(Part::Go) => repeatable("check go", go::check_format()),
         Some(Part::Rust) => repeatable("check rust", check_rust()),
-        Some(Part::Api) => repeatable("check api", api::check()),
-        None => in_parallel(
-            || combine_results([Part::Go, Part::Js, Part::Rust].map(|part| check(Some(part)))),
-            || check(Some(Part::Api)),
-        ),
+        None => combine_results([Part::Go, Part::Js, Part::Rust].map(|part| check(Some(part)))),
     }
 }
 

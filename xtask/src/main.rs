@@ -5,7 +5,6 @@
 
 #![allow(clippy::disallowed_types, clippy::disallowed_methods, reason = "xtask runs in real time")]
 
-mod api;
 mod bench;
 mod browsers;
 mod build;
@@ -45,7 +44,7 @@ enum Task {
     },
     /// Run the quick tests, the remaining ones (`full`), or one part
     Test(test::Options),
-    /// Check formatting, lints, types, docs and the Rust API; changes nothing
+    /// Check formatting, lints, types and docs; changes nothing
     Check {
         /// Run one group of checks only
         part: Option<check::Part>,

@@ -51,12 +51,6 @@ pub(crate) struct Options {
     /// e2e: use the release builds of the page and the npm package
     #[arg(long)]
     release: bool,
-    /// Has no effect, and is accepted for scripts that still pass it
-    #[arg(long, hide = true)]
-    sample: bool,
-    /// Use the quick builds, which is the default
-    #[arg(long, hide = true, conflicts_with = "release")]
-    quick: bool,
     /// Test the existing page and packages without rebuilding them
     #[arg(long)]
     no_build: bool,
@@ -89,7 +83,6 @@ enum Part {
 pub(crate) fn test(options: &Options) -> Result<()> {
     let name_pattern = options.name.as_deref();
     options.check_names()?;
-    ensure!(!options.sample || options.part == Some(Part::Full), "--sample applies to `test full` only");
     let uses_node = matches!(options.part, Some(Part::E2e | Part::Release | Part::Install | Part::Hosting));
     ensure!(name_pattern.is_none() || uses_node, "--name applies to the parts e2e, release, install and hosting only");
     match options.part {

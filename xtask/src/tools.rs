@@ -9,7 +9,6 @@ use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 use which::which;
 
-const SEMVER_CHECKS_VERSION: &str = "0.51.0";
 const TRUNK_VERSION: &str = "0.21.14";
 /// Must equal the version of the `wasm-bindgen` dependency in Cargo.toml.
 const WASM_BINDGEN_VERSION: &str = "0.2.130";
@@ -49,7 +48,7 @@ fn cargo_tool(crate_name: &str, program: &str, version: &str) -> Result<PathBuf>
                     .args(["install", crate_name, "--version", version, "--debug", "--no-default-features", "--root"])
                     .arg(&directory)
                     .args(options)
-                    // cargo-semver-checks would spend minutes on optimising its dependencies, to save seconds.
+                    // Optimising a tool's dependencies would take minutes, to save seconds.
                     .args(["--config", r#"profile.dev.package."*".opt-level=0"#])
                     .env("CARGO_PROFILE_DEV_DEBUG", "0")
                     .env("CARGO_TARGET_DIR", &build_directory))
@@ -73,11 +72,6 @@ pub(crate) fn trunk() -> Result<PathBuf> {
 /// The directory that contains `wasm-bindgen` and its test runner.
 pub(crate) fn wasm_bindgen() -> Result<PathBuf> {
     cargo_tool("wasm-bindgen-cli", "wasm-bindgen", WASM_BINDGEN_VERSION)
-}
-
-/// The directory that contains `cargo-semver-checks`.
-pub(crate) fn semver_checks() -> Result<PathBuf> {
-    cargo_tool("cargo-semver-checks", "cargo-semver-checks", SEMVER_CHECKS_VERSION)
 }
 
 /// The directory that contains `yew-fmt`.

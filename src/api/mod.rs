@@ -11,7 +11,6 @@ mod errors;
 mod experimenting;
 mod hunting;
 mod log_shapes;
-mod preview;
 mod reasons;
 mod shapes;
 mod tracing;
@@ -25,7 +24,7 @@ use crate::session::{Condition, Difference, Search, Session};
 use crate::sim::{Action, Command, EventName};
 use crate::text::STABLE;
 use errors::{act_error, error, input_error, link_error};
-use js_sys::{BigInt, JSON, Object, Reflect};
+use js_sys::{BigInt, JSON};
 use reasons::{notes, rejection_code};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
@@ -118,17 +117,6 @@ fn to_js<T: Serialize, V: JsCast>(value: &T) -> Result<V, JsValue> {
         .serialize(&serializer)
         .map_err(|problem| error(Code::Range.name(), "", &problem.to_string()))?
         .unchecked_into())
-}
-
-/// Makes the value of `key`, if present, readable as `alias` too. The alias is not enumerable, so sums count it once.
-fn add_alias(object: &JsValue, key: &str, alias: &str) -> Result<(), JsValue> {
-    let object: &Object = object.unchecked_ref();
-    let descriptor = Reflect::get_own_property_descriptor(object, &key.into())?;
-    if descriptor.is_object() {
-        Reflect::set(&descriptor, &"enumerable".into(), &JsValue::FALSE)?;
-        Reflect::define_property(object, &alias.into(), descriptor.unchecked_ref())?;
-    }
-    Ok(())
 }
 
 /// The error for index 0 in a protocol whose indexes start at 1.
@@ -395,11 +383,7 @@ impl Simulation {
             .filter(|(name, _)| !name.is_empty())
             .collect();
         let leadership_times = costs.led.into_iter().map(|(id, us)| Led { node: id.0 + 1, us: v1::Big(us) }).collect();
-        let costs_value: CostsValue =
-            to_js(&Costs { sent: sent_counts, led: leadership_times, nobody_us: v1::Big(costs.nobody_us) })?;
-        // Programs written for version 1.0 read this count as "entries and answers".
-        add_alias(&Reflect::get(&costs_value, &"sent".into())?, "entries and responses", "entries and answers")?;
-        Ok(costs_value)
+        to_js(&Costs { sent: sent_counts, led: leadership_times, nobody_us: v1::Big(costs.nobody_us) })
     }
 
     /// Lists the violations of safety properties so far.

@@ -67,8 +67,7 @@ pub struct Options {
     #[tsify(optional)]
     pub max_events: Option<u32>,
     /// A condition on which to stop. Its `offset` is a Raft index from 1, or a KRaft offset from 0.
-    #[serde(deserialize_with = "super::preview::condition")]
-    #[tsify(optional, type = "Condition | PreviewCondition")]
+    #[tsify(optional)]
     pub condition: Option<Condition>,
 }
 

@@ -4,9 +4,6 @@ export type Big = string;
 /** A non-negative integer below 2^64: a bigint, a number below 2^53, or a decimal string. */
 export type Whole = bigint | number | string;
 
-/** Condition names of the preview release, which `run` still accepts. */
-export type PreviewCondition = "two_leaders" | "election" | "role_change" | "commit" | "timer" | "delivery";
-
 /** The error that the package throws. */
 export interface RaftwerkError extends Error {
   name: "RaftwerkError";

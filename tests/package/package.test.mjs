@@ -319,21 +319,28 @@ test("settle returns while KRaft's followers keep fetching from a leader that ha
   assert.equal(run.run({ condition: { role: { role: "leader" } } }).reason, "condition");
 });
 
-test("the scenarios, condition names and client numbers of the preview release are accepted", async () => {
+test("the scenarios and client numbers of the preview release are accepted", async () => {
   const { Simulation } = await importFile(pkg, "node.js");
-  const play = (condition, client) => {
+  const play = (client) => {
     const run = new Simulation({ format: 1, protocol: { classic: {} }, view: { selection: null, panel: null } });
     run.run({ condition: { role: { node: null, role: "leader" } } });
     run.apply({ add_client: { timeout_ms: 500, backoff_ms: 100, attempts: 50 } });
     run.apply({ client_request: { client, key: 0, value: "1" } });
     run.apply({ partition: { groups: [[run.state().leader]] } });
-    assert.equal(run.run({ condition }).reason, "condition");
+    assert.equal(run.run({ condition: { leaders: 2 } }).reason, "condition");
     return run.link();
   };
-  const renamed = [["two_leaders", { leaders: 2 }], ["delivery", { next: "message" }]];
-  for (const [old, current] of [...renamed, ...["election", "role_change", "commit", "timer"].map((next) => [next, { next }])]) {
-    assert.equal(play(old, 1), play(current, 101), old);
+  assert.equal(play(1), play(101));
+});
+
+test("the error for an unknown condition lists the valid ones", async () => {
+  const { Simulation } = await importFile(pkg, "node.js");
+  const run = new Simulation({ format: 1, protocol: { classic: {} } });
+  for (const condition of ["two_leaders", { two_leaders: true }]) {
+    assert.throws(() => run.run({ condition }), { code: "shape", path: /^condition/, message: /`two_leaders`.*`role`, `leaders`.*`next`, `idle`$/ });
   }
+  assert.throws(() => run.run({ condition: { next: "delivery" } }), { message: /`election`.*`message`/ });
+  assert.equal(run.position(), 0n);
 });
 
 test("judgeTrace reads named files and bytes, and lists their elections", async () => {

@@ -82,9 +82,12 @@ pub fn read_json<T: DeserializeOwned>(root_path: &str, text: &str) -> Result<T, 
         }
         // The path already locates the error.
         message.truncate(message.rfind(" at line ").unwrap_or(message.len()));
-        // Serde's list of all expected names does not help a user who mistyped one.
-        message.truncate(message.find(", expected one of").unwrap_or(message.len()));
         let mut path = path_tracker.path().to_string();
+        // Serde's list of all expected names does not help a user who mistyped a field. Conditions are few, and their
+        // names are easily guessed wrong, so their list stays.
+        if !path.starts_with("condition") {
+            message.truncate(message.find(", expected one of").unwrap_or(message.len()));
+        }
         if path == "." {
             path.clear();
         }

@@ -27,16 +27,13 @@ pub(super) struct LanguageSource {
 /// downloading, and the macro `embed!` for compiling them in.
 macro_rules! files {
     ($($file:literal),*) => {
-        /// The files in the folder of each language. The last is the text of the first lesson.
+        /// The files in the folder of each language.
         #[cfg(all(feature = "page", target_arch = "wasm32"))]
-        pub(crate) const FILES: &[&str] = &[$(concat!($file, ".ftl"),)* "first-lesson.json"];
+        pub(crate) const FILES: &[&str] = &[$(concat!($file, ".ftl")),*];
 
         macro_rules! embed {
             ($code:literal) => {
-                Some(&[
-                    $(include_str!(concat!("../../locales/", $code, "/", $file, ".ftl")),)*
-                    include_str!(concat!("../../locales/", $code, "/first-lesson.json")),
-                ])
+                Some(&[$(include_str!(concat!("../../locales/", $code, "/", $file, ".ftl"))),*])
             };
         }
     };
@@ -186,11 +183,6 @@ pub(crate) fn store_downloaded(code: &str, files: Vec<String>) {
         .get_or_init(|| files.into_iter().map(|file| &*file.leak()).collect::<Vec<_>>().leak());
 }
 
-/// The JSON text of the first lesson, which is the last file of each language.
-pub(super) fn first_lesson(code: &str) -> &'static str {
-    wording(bundle_index(code)).or_else(|| wording(FALLBACK_INDEX)).and_then(<[_]>::last).copied().unwrap_or_default()
-}
-
 fn glossary_term(key: &str) -> Option<GlossaryTerm> {
     Some(match key {
         "candidate" => GlossaryTerm::Candidate,
@@ -232,13 +224,7 @@ fn parse_bundle(code: &str, files: &[&str]) -> FluentBundle<FluentResource> {
 fn bundle(index: usize) -> &'static FluentBundle<FluentResource> {
     static BUNDLES: [OnceLock<FluentBundle<FluentResource>>; BUNDLE_COUNT] = [const { OnceLock::new() }; BUNDLE_COUNT];
     BUNDLES[index].get_or_init(|| match LANGUAGES.get(index) {
-        Some(language) => {
-            // The last file is the first lesson, which is not Fluent.
-            parse_bundle(
-                language.code,
-                wording(index).and_then(<[_]>::split_last).map_or(&[], |(_, fluent_files)| fluent_files),
-            )
-        }
+        Some(language) => parse_bundle(language.code, wording(index).unwrap_or_default()),
         None => parse_bundle("en", &[include_str!("package.ftl")]),
     })
 }

@@ -47,9 +47,6 @@ pub trait PageTexts {
     /// The labels of the page's buttons and sections.
     fn page(&self) -> &'static PageLabels;
 
-    /// The texts of the lesson that a first visit opens, as in the language's folder of `lessons/`.
-    fn first_lesson(&self) -> &'static str;
-
     /// Describes an invalid field of external input.
     fn wrong_input(&self, error: &InputError) -> String;
 

@@ -4,15 +4,16 @@
 //! the answer. Each sentence has a [`Beat`], which places it in the run. The text itself is in the lesson's `en.toml`.
 
 use crate::challenges::spec::ChallengeSpec;
+use raftwerk::lesson::Question;
 use raftwerk::lesson::beat::{Beat, Beats};
+use raftwerk::lesson::file::ChapterEntry;
 use raftwerk::lesson::majorities::Group;
-use raftwerk::lesson::{self, Question};
 use raftwerk::session::Condition;
 
 #[derive(Default)]
 pub struct Chapter {
     /// The part that is the same for every seed: the question, the index of the run and the marked nodes.
-    pub shared: lesson::Chapter,
+    pub shared: ChapterEntry,
     pub beats: Beats,
     /// The position in the run at which the question is asked.
     pub position: u64,
@@ -21,8 +22,6 @@ pub struct Chapter {
     /// See [`Self::on_screen()`].
     pub on_screen: &'static str,
     pub exercise: Option<fn() -> ChallengeSpec>,
-    /// The majority that the student selects, if the chapter asks for one.
-    pub majority_group: Option<Group>,
     pub is_thumbnail: bool,
 }
 
@@ -59,12 +58,12 @@ impl Chapter {
     }
 
     /// The student selects a majority, and the page builds a run for it.
-    pub fn pick_majority(majority_group: Group) -> Self {
-        Self { majority_group: Some(majority_group), ..Self::task(&[]) }
+    pub fn pick_majority(group: Group) -> Self {
+        Self::asking(Question::Majority(group))
     }
 
     fn asking(question: Question) -> Self {
-        Self { shared: lesson::Chapter { asks: Some(question), ..lesson::Chapter::default() }, ..Self::default() }
+        Self { shared: ChapterEntry { question: Some(question), ..ChapterEntry::default() }, ..Self::default() }
     }
 
     /// Uses the lesson's run with this index, instead of the first.
@@ -75,7 +74,7 @@ impl Chapter {
 
     /// Highlights these nodes, in a chapter that has no beats to do so.
     pub fn marking(mut self, nodes: &[u8]) -> Self {
-        self.shared.looks_at = nodes.to_vec();
+        self.shared.highlighted_nodes = nodes.to_vec();
         self
     }
 

@@ -1,7 +1,7 @@
 //! Turns the folders of the lessons into the JSON files that the page loads.
 //!
 //! Each lesson's script is played with many seeds. A seed with which all of its claims (`script::claim`) hold
-//! becomes a [`Variant`]: another run for the same text. The runs of all lessons go into one file, and the text into
+//! becomes a variant: another run for the same text. The runs of all lessons go into one file, and the text into
 //! one per language (`TONGUES` lists the languages).
 //!
 //! A *beat* ties one sentence of a chapter to the moment of the run that it describes.
@@ -15,51 +15,28 @@ use crate::text::{self, LessonText};
 use crate::{lessons, scenarios};
 use raftwerk::lesson::beat::Beats;
 use raftwerk::lesson::challenge::Challenge;
-use raftwerk::lesson::majorities::Group;
-use raftwerk::lesson::unit::Successor;
-use raftwerk::lesson::{self, Lesson, Variant};
+use raftwerk::lesson::file::{ChapterEntry, LessonEntry, VariantEntry};
+use raftwerk::lesson::{Successor, replay};
+use raftwerk::session::Session;
 use raftwerk::text::TONGUES;
 use serde::Serialize;
 use std::collections::BTreeMap;
 
-/// The lesson that is compiled into the page, so that it opens without a download.
-const EMBEDDED_LESSON: &str = "who-leads";
 const VARIANTS_MAX: usize = 12;
 const VARIANTS_MIN: usize = 10;
 const SEEDS_TRIED: u64 = 1_000;
 
-/// An entry of `lessons/all.json`.
-#[derive(Serialize)]
-struct LessonEntry {
-    #[serde(flatten)]
-    lesson: Lesson,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    challenge: Option<Challenge>,
-    /// For each variant, the beats of each chapter.
-    #[serde(skip_serializing_if = "Vec::is_empty")]
-    beats: Vec<Vec<Beats>>,
-    /// The ungraded challenges, by the number of the chapter that they follow.
-    #[serde(skip_serializing_if = "BTreeMap::is_empty")]
-    exercises: BTreeMap<usize, Challenge>,
-    /// For each chapter in which the student selects a majority: whether that majority stores an entry, or votes.
-    #[serde(skip_serializing_if = "Vec::is_empty")]
-    groups: Vec<Group>,
+struct GeneratedLesson {
+    entry: LessonEntry,
     /// What each chapter, and then the challenge, needs on screen. This is compiled into the page, so it is written to
     /// a file of its own.
-    #[serde(skip)]
-    references: Vec<String>,
+    screen_needs: Vec<String>,
 }
 
-/// The entry of a ready-made scenario, which is listed with the lessons but has no script.
-fn scenario_entry(name: &str) -> LessonEntry {
-    LessonEntry {
-        lesson: scenarios::card(name),
-        challenge: None,
-        beats: Vec::new(),
-        exercises: BTreeMap::new(),
-        groups: Vec::new(),
-        references: scenarios::on_screen(name).iter().map(|&names| names.to_owned()).collect(),
-    }
+/// A ready-made scenario, which is listed with the lessons but has no script.
+fn generate_scenario(name: &str) -> GeneratedLesson {
+    let screen_needs = scenarios::on_screen(name).iter().map(|&names| names.to_owned()).collect();
+    GeneratedLesson { entry: scenarios::entry(name), screen_needs }
 }
 
 fn lesson_id(folder: &str) -> String {
@@ -93,13 +70,6 @@ fn build_challenge(plan: &LessonPlan) -> Result<Challenge, String> {
     Ok(challenge)
 }
 
-fn build_exercises(chapters: &[Chapter]) -> Result<BTreeMap<usize, Challenge>, String> {
-    let specs = (1..).zip(chapters).filter_map(|(number, chapter)| Some((number, chapter.exercise?())));
-    specs
-        .map(|(number, spec)| Ok((number, spec.build().map_err(|error| format!("exercise {number}: {error}"))?)))
-        .collect()
-}
-
 /// What a chapter needs on screen. If its exercise has needs of its own, they follow after ` | `.
 fn chapter_screen_needs(chapter: &Chapter) -> String {
     match chapter.exercise.map(|spec| spec().on_screen) {
@@ -130,26 +100,34 @@ fn fit_to_text(chapters: &mut [Chapter], text: &LessonText) -> Result<(), String
 
 /// The part of a chapter that all variants share.
 ///
-/// Its `looks_at` lists the nodes to highlight. These are the nodes of the last beat before the question if all
-/// variants agree on them, and otherwise those that the script has set.
-fn shared_chapter(index: usize, played: &[(u64, PlayedLesson)]) -> lesson::Chapter {
+/// It highlights the nodes of the last beat before the question if all variants agree on them, and otherwise those that
+/// the script has set.
+fn shared_chapter(index: usize, played: &[(u64, PlayedLesson)]) -> Result<ChapterEntry, String> {
     let mut variants = played.iter().map(|(_, played_lesson)| &played_lesson.chapters[index]);
     let first_variant = variants.next().expect("a variant");
     let marked_nodes = |chapter: &Chapter| chapter.beats.opening.last().map(|beat| beat.nodes.clone());
     let common_nodes = marked_nodes(first_variant)
         .filter(|nodes| variants.all(|chapter| marked_nodes(chapter).as_ref() == Some(nodes)));
-    lesson::Chapter {
-        looks_at: common_nodes.unwrap_or_else(|| first_variant.shared.looks_at.clone()),
+    let exercise = first_variant.exercise.map(|spec| spec().build()).transpose();
+    Ok(ChapterEntry {
+        highlighted_nodes: common_nodes.unwrap_or_else(|| first_variant.shared.highlighted_nodes.clone()),
+        exercise: exercise.map_err(|error| format!("exercise {}: {error}", index + 1))?,
         ..first_variant.shared.clone()
-    }
+    })
+}
+
+/// The run of a chapter at a position.
+fn session_at(variant: &VariantEntry, chapter: &Chapter, position: u64) -> Result<Session, &'static str> {
+    let link = variant.runs.get(chapter.shared.run);
+    link.and_then(|link| replay(link, position)).ok_or("a chapter names a run that is missing")
 }
 
 /// Checks that the variant has every message that a beat names. Skipping its seed instead would renumber the variants,
 /// to which links and stored progress refer.
-fn check_messages(variant: &Variant, chapters: &[Chapter]) -> Result<(), String> {
+fn check_messages(variant: &VariantEntry, chapters: &[Chapter]) -> Result<(), String> {
     for (number, chapter) in (1..).zip(chapters) {
         for beat in chapter.beats.opening.iter().chain(&chapter.beats.answer).filter(|beat| beat.message().is_some()) {
-            let session = variant.at(&chapter.shared, beat.position).ok_or("a chapter names a run that is missing")?;
+            let session = session_at(variant, chapter, beat.position)?;
             claim_message(beat, &session)
                 .map_err(|error| format!("chapter {number}: with seed {}, this claim fails: {error}", variant.seed))?;
         }
@@ -158,53 +136,44 @@ fn check_messages(variant: &Variant, chapters: &[Chapter]) -> Result<(), String>
 }
 
 /// Plays and assembles one lesson.
-fn lesson_entry(
+fn generate_lesson(
     name: String,
     plan: &LessonPlan,
     next_lesson_id: String,
     text: &LessonText,
-) -> Result<LessonEntry, String> {
+) -> Result<GeneratedLesson, String> {
     let mut played_variants = play_variants(plan)?;
     played_variants.iter_mut().try_for_each(|(_, played_lesson)| fit_to_text(&mut played_lesson.chapters, text))?;
-    let variant = |(seed, played_lesson): &(u64, PlayedLesson)| Variant {
+    let variant = |(seed, played_lesson): &(u64, PlayedLesson)| VariantEntry {
         seed: *seed,
         runs: played_lesson.run_links.clone(),
-        places: played_lesson.chapters.iter().map(|chapter| (chapter.position, chapter.answer_position)).collect(),
+        positions: played_lesson.chapters.iter().map(|chapter| (chapter.position, chapter.answer_position)).collect(),
     };
-    let variants: Vec<Variant> = played_variants.iter().map(variant).collect();
+    let variants: Vec<VariantEntry> = played_variants.iter().map(variant).collect();
     for (variant, (_, played_lesson)) in variants.iter().zip(&played_variants) {
         check_messages(variant, &played_lesson.chapters)?;
     }
     let (_, PlayedLesson { chapters, .. }) = &played_variants[0];
     let thumbnail_chapter = chapters.iter().find(|chapter| chapter.is_thumbnail).unwrap_or(&chapters[0]);
-    let thumbnail_session = variants[0]
-        .at(&thumbnail_chapter.shared, thumbnail_chapter.position)
-        .ok_or("a chapter names a run that is missing")?;
+    let thumbnail_session = session_at(&variants[0], thumbnail_chapter, thumbnail_chapter.position)?;
     let has_beats = chapters.iter().any(|chapter| !chapter.beats.opening.is_empty());
     let beats_of = |(_, played_lesson): &(u64, PlayedLesson)| {
         played_lesson.chapters.iter().map(|chapter| chapter.beats.clone()).collect()
     };
-    Ok(LessonEntry {
-        // In the file format, `path` is the topic, and `still` is the link of the run that the thumbnail shows.
-        lesson: Lesson {
-            name,
-            path: plan.topic as usize,
-            minutes: plan.minutes,
-            still: uncompressed_link(&thumbnail_session.run().to_link()),
-            next: next_lesson_id,
-            chapters: (0..chapters.len()).map(|index| shared_chapter(index, &played_variants)).collect(),
-            variants,
-        },
+    let entry = LessonEntry {
+        name,
+        topic: plan.topic as usize,
+        minutes: plan.minutes,
+        thumbnail_link: uncompressed_link(&thumbnail_session.run().to_link()),
+        next: next_lesson_id,
+        chapters: (0..chapters.len()).map(|index| shared_chapter(index, &played_variants)).collect::<Result<_, _>>()?,
+        variants,
         challenge: Some(build_challenge(plan).map_err(|error| format!("challenge: {error}"))?),
         beats: played_variants.iter().filter(|_| has_beats).map(beats_of).collect(),
-        exercises: build_exercises(chapters)?,
-        groups: chapters.iter().filter_map(|chapter| chapter.majority_group).collect(),
-        references: chapters
-            .iter()
-            .map(chapter_screen_needs)
-            .chain([(plan.challenge)().on_screen.to_owned()])
-            .collect(),
-    })
+    };
+    let challenge_needs = (plan.challenge)().on_screen.to_owned();
+    let screen_needs = chapters.iter().map(chapter_screen_needs).chain([challenge_needs]).collect();
+    Ok(GeneratedLesson { entry, screen_needs })
 }
 
 /// Collects all errors, so that an author sees them at once.
@@ -219,17 +188,17 @@ fn all_or_errors<T>(results: impl Iterator<Item = Result<T, String>>) -> Result<
     if errors.is_empty() { Ok(values) } else { Err(errors.join("\n")) }
 }
 
-fn entries(english_texts: &BTreeMap<String, LessonText>) -> Result<Vec<LessonEntry>, String> {
+fn generate_all(english_texts: &BTreeMap<String, LessonText>) -> Result<Vec<GeneratedLesson>, String> {
     let lessons = lessons::ALL.iter().enumerate().map(|(index, (folder, plan))| {
         // A lesson with a successor has been replaced by it. It leads to that successor, and other lessons skip it.
         let next_listed = lessons::ALL[index + 1..].iter().find(|(_, plan)| plan.successor.is_none());
         let next_lesson_id =
             plan.successor.or(next_listed.map(|&(folder, _)| folder)).map(lesson_id).unwrap_or_default();
         let name = lesson_id(folder);
-        lesson_entry(name.clone(), plan, next_lesson_id, &english_texts[&name])
+        generate_lesson(name.clone(), plan, next_lesson_id, &english_texts[&name])
             .map_err(|error| format!("{folder}: {error}"))
     });
-    all_or_errors(lessons.chain(scenarios::ALL.map(|name| Ok(scenario_entry(name)))))
+    all_or_errors(lessons.chain(scenarios::ALL.map(|name| Ok(generate_scenario(name)))))
 }
 
 fn lesson_text(folder: &str, plan: &LessonPlan, language: &str) -> Result<LessonText, String> {
@@ -261,22 +230,16 @@ fn pretty_json(value: &impl Serialize) -> String {
 pub fn lessons() -> Result<Vec<(String, String)>, String> {
     let mut files = Vec::new();
     for language in TONGUES.iter().map(|language| language.code) {
-        let mut texts = texts(language)?;
-        files.push((format!("lessons/{language}.json"), pretty_json(&texts)));
-        // A first visit does not need the answers, which load with the other lessons.
-        let embedded_text = texts.remove(EMBEDDED_LESSON).map(|text| LessonText { answers: Vec::new(), ..text });
-        files.push((format!("locales/{language}/first-lesson.json"), pretty_json(&serde_json::json!(embedded_text))));
+        files.push((format!("lessons/{language}.json"), pretty_json(&texts(language)?)));
     }
-    let entries = entries(&texts("en")?)?;
-    let entries_with_chapters = entries.iter().filter(|entry| !entry.references.is_empty());
+    let lessons = generate_all(&texts("en")?)?;
+    let lessons_with_needs = lessons.iter().filter(|lesson| !lesson.screen_needs.is_empty());
     let screen_needs: BTreeMap<_, _> =
-        entries_with_chapters.map(|entry| (&entry.lesson.name, &entry.references)).collect();
-    let embedded_entry = entries.iter().find(|entry| entry.lesson.name == EMBEDDED_LESSON);
+        lessons_with_needs.map(|lesson| (&lesson.entry.name, &lesson.screen_needs)).collect();
     // One line for each lesson keeps the differences between versions readable.
-    let lines: Vec<String> = entries.iter().map(compact_json).collect();
+    let lines: Vec<String> = lessons.iter().map(|lesson| compact_json(&lesson.entry)).collect();
     files.extend([
         ("lessons/all.json".to_owned(), format!("[\n{}\n]\n", lines.join(",\n"))),
-        ("crates/core/src/lesson/first.json".to_owned(), compact_json(&embedded_entry) + "\n"),
         ("src/app/stage/run/model/references.json".to_owned(), pretty_json(&screen_needs)),
     ]);
     Ok(files)

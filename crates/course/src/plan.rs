@@ -5,7 +5,7 @@ use crate::challenges::spec::ChallengeSpec;
 use crate::chapter::Chapter;
 use crate::script::{Script, claim};
 
-/// The heading under which a lesson is listed. The number is `Lesson::path`.
+/// The heading under which a lesson is listed. The number is `Lesson::topic`.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Topic {
     /// The lessons that follow the sections of the paper.

@@ -5,7 +5,7 @@
 
 use crate::files;
 use raftwerk::lesson::beat::sentences;
-use raftwerk::lesson::unit::{OutlineLine, Successor};
+use raftwerk::lesson::{OutlineLine, Successor};
 use raftwerk::text::fluent::constant;
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};

@@ -14,9 +14,7 @@ use crate::scenario::link::LinkError;
 use crate::session::Fork;
 use crate::sim::{ClientState, Command, CommandError, EventName, Outcome, Plan, RequestResult};
 use crate::text::keys::key_name;
-use crate::text::{
-    ChangeContext, Events, Labels, Language, Notice, PageLabels, PageTexts, Sentence, Terminology, fluent,
-};
+use crate::text::{ChangeContext, Events, Labels, Notice, PageLabels, PageTexts, Sentence, Terminology};
 
 /// Formats a count, in millions if it is that large.
 fn large_number(locale: Locale, count: f64) -> String {
@@ -30,10 +28,6 @@ fn large_number(locale: Locale, count: f64) -> String {
 impl<L: Localized> PageTexts for L {
     fn page(&self) -> &'static PageLabels {
         &label_tables(self.locale()).page
-    }
-
-    fn first_lesson(&self) -> &'static str {
-        fluent::first_lesson(self.code())
     }
 
     fn wrong_input(&self, error: &InputError) -> String {

@@ -1,7 +1,7 @@
 //! The questions that the lessons declare for the search.
 
-use super::challenges::units;
-use raftwerk::lesson::unit::{Answer, Unit};
+use super::challenges::lessons;
+use raftwerk::lesson::{Answer, Lesson};
 use raftwerk::text::TONGUES;
 use std::collections::BTreeSet;
 
@@ -9,9 +9,9 @@ use std::collections::BTreeSet;
 fn every_answer_has_a_chapter_and_a_question_of_its_own() {
     for language in &TONGUES {
         let mut seen = BTreeSet::new();
-        for unit in units(language.code) {
-            for Answer { chapter, questions, answer } in unit.answers {
-                assert!((1..=unit.lesson.chapters.len()).contains(&chapter), "{questions:?}");
+        for lesson in lessons(language.code) {
+            for Answer { chapter, questions, answer } in lesson.answers {
+                assert!((1..=lesson.chapters.len()).contains(&chapter), "{questions:?}");
                 assert!(questions[0].ends_with(['?', '？']) && answer.ends_with(['.', '。']), "{questions:?}");
                 // A phrasing of the opposite polarity finds the same answer.
                 let opening = answer.split([',', '.', '，', '。']).next().unwrap();
@@ -31,10 +31,10 @@ fn every_answer_has_a_chapter_and_a_question_of_its_own() {
 
 #[test]
 fn every_answer_has_a_counterpart_in_each_language() {
-    let chapters = |unit: &Unit| unit.answers.iter().map(|it| it.chapter).collect::<Vec<_>>();
+    let chapters = |lesson: &Lesson| lesson.answers.iter().map(|it| it.chapter).collect::<Vec<_>>();
     for language in &TONGUES {
-        for (own, english) in units(language.code).iter().zip(&units("en")) {
-            assert_eq!(chapters(own), chapters(english), "{}, {}", language.code, own.lesson.name);
+        for (own, english) in lessons(language.code).iter().zip(&lessons("en")) {
+            assert_eq!(chapters(own), chapters(english), "{}, {}", language.code, own.name);
         }
     }
 }

@@ -1,10 +1,9 @@
 //! The text of a chapter fits its beats.
 
-use super::challenges::units;
-use raftwerk::lesson::Question;
+use super::challenges::lessons;
 use raftwerk::lesson::beat::Beat;
 use raftwerk::lesson::story::Activity;
-use raftwerk::lesson::unit::Unit;
+use raftwerk::lesson::{Chapter, Lesson, Question, Timing};
 use raftwerk::text::TONGUES;
 use raftwerk::text::fluent::constant;
 
@@ -14,15 +13,17 @@ const WORDS_MAX: usize = 25;
 fn every_beat_has_a_short_text_that_names_what_is_marked() {
     for code in TONGUES.iter().map(|language| language.code) {
         let mut checked = 0;
-        for unit in units(code) {
-            for (index, beats) in unit.beats.iter().flat_map(|variant| variant.iter().enumerate()) {
-                let (context, words) =
-                    (format!("{} {} {code}", unit.lesson.name, index + 1), &unit.beat_wordings[index]);
+        for lesson in lessons(code) {
+            let chapters = lesson.chapters.iter().enumerate();
+            for (index, chapter, Timing { beats, .. }) in
+                chapters.flat_map(|(index, chapter)| chapter.timings.iter().map(move |it| (index, chapter, it)))
+            {
+                let (context, words) = (format!("{} {} {code}", lesson.name, index + 1), &chapter.beat_wording);
                 if beats.opening.is_empty() {
                     assert!(words.marked.is_empty() && words.shows.is_empty(), "{context}");
                     continue;
                 }
-                let prose = unit.wording.chapters[index].says.split(constant(code, "lessons-rule")).next().unwrap();
+                let prose = chapter.wording.says.split(constant(code, "lessons-rule")).next().unwrap();
                 let [opening, answer] = [prose, &words.shows].map(|text| text.trim().lines().collect::<Vec<_>>());
                 assert_eq!([opening.len(), answer.len()], [beats.opening.len(), beats.answer.len()], "{context}");
                 assert_eq!(words.marked.len(), opening.len() + answer.len(), "{context}");
@@ -53,16 +54,18 @@ fn every_beat_has_a_short_text_that_names_what_is_marked() {
 
 #[test]
 fn every_chapter_of_a_listed_lesson_plays_in_beats_unless_it_is_a_task() {
-    for unit in units("en").into_iter().filter(Unit::is_listed) {
-        assert_eq!(unit.beats.len(), unit.lesson.variants.len(), "{} has no beats", unit.lesson.name);
-        for (number, (chapter, beats)) in (1..).zip(unit.lesson.chapters.iter().zip(&unit.beats[0])) {
-            let (has_opening, has_answer) = match chapter.asks {
+    for lesson in lessons("en").into_iter().filter(Lesson::is_listed) {
+        assert!(lesson.has_beats(), "{} has no beats", lesson.name);
+        for (number, chapter) in (1..).zip(&lesson.chapters) {
+            let (has_opening, has_answer) = match chapter.question {
                 None => (true, false),
-                Some(Question::Task(_)) => (false, false),
+                Some(Question::Task(_) | Question::Majority(_)) => (false, false),
                 Some(_) => (true, true),
             };
-            let found = (!beats.opening.is_empty(), !beats.answer.is_empty());
-            assert_eq!(found, (has_opening, has_answer), "{} {number}", unit.lesson.name);
+            for Timing { beats, .. } in &chapter.timings {
+                let found = (!beats.opening.is_empty(), !beats.answer.is_empty());
+                assert_eq!(found, (has_opening, has_answer), "{} {number}", lesson.name);
+            }
         }
     }
 }
@@ -71,10 +74,11 @@ fn every_chapter_of_a_listed_lesson_plays_in_beats_unless_it_is_a_task() {
 fn a_beat_that_introduces_a_term_gets_more_time() {
     let mut passages: Vec<(Vec<String>, Vec<Beat>)> = Vec::new();
     let split = |text: &str| text.lines().map(str::to_owned).collect();
-    for unit in units("en") {
-        for (index, beats) in unit.beats.iter().take(1).flatten().enumerate() {
-            passages.push((split(&unit.wording.chapters[index].says), beats.opening.clone()));
-            passages.push((split(&unit.beat_wordings[index].shows), beats.answer.clone()));
+    for lesson in lessons("en") {
+        for Chapter { wording, beat_wording, timings, .. } in &lesson.chapters {
+            let beats = &timings[0].beats;
+            passages.push((split(&wording.says), beats.opening.clone()));
+            passages.push((split(&beat_wording.shows), beats.answer.clone()));
         }
     }
     let story = super::story::story("en");

@@ -49,16 +49,16 @@ fn is_solved_by_repeating(shown: &Challenge, case: &Challenge) -> bool {
 #[test]
 fn repeating_a_shown_solution_solves_at_most_a_third_of_the_next_attempts() {
     let mut errors = Vec::new();
-    for unit in course("en") {
-        let cases = unit.challenge.unwrap().cases;
+    for lesson in course("en") {
+        let cases = lesson.challenge.unwrap().cases;
         assert!(cases.len() >= 6);
         for (index, shown) in cases.iter().enumerate() {
-            assert!(is_solved_by_repeating(shown, shown), "{} {index}", unit.lesson.name);
+            assert!(is_solved_by_repeating(shown, shown), "{} {index}", lesson.name);
             let next: Vec<_> = (1..cases.len())
                 .map(|later| is_solved_by_repeating(shown, &cases[(index + later) % cases.len()]))
                 .collect();
             if next[0] || 3 * next.iter().filter(|&&it| it).count() > next.len() {
-                errors.push(format!("{} {index}: {next:?}", unit.lesson.name));
+                errors.push(format!("{} {index}: {next:?}", lesson.name));
             }
         }
     }
@@ -76,18 +76,18 @@ fn log(session: &Session, id: ReplicaId) -> Vec<(u32, String)> {
 
 #[test]
 fn the_logs_vary_and_different_entries_have_different_values() {
-    for unit in course("en").into_iter().filter(|unit| unit.lesson.name != "who-leads") {
+    for lesson in course("en").into_iter().filter(|lesson| lesson.name != "who-leads") {
         let mut shapes = BTreeSet::new();
-        for session in unit.challenge.unwrap().cases.iter().map(start) {
+        for session in lesson.challenge.unwrap().cases.iter().map(start) {
             let logs: BTreeSet<_> = session.sim().ids().map(|id| log(&session, id)).collect();
             let mut places = BTreeMap::new();
             for (index, (term, command)) in logs.iter().flat_map(|log| log.iter().enumerate()) {
                 let first = *places.entry(command).or_insert((index, term));
-                assert!(first == (index, term) || !command.starts_with("Set"), "{}: {logs:?}", unit.lesson.name);
+                assert!(first == (index, term) || !command.starts_with("Set"), "{}: {logs:?}", lesson.name);
             }
             shapes.insert(logs);
         }
-        assert!(shapes.len() >= 3, "{}", unit.lesson.name);
+        assert!(shapes.len() >= 3, "{}", lesson.name);
     }
 }
 
@@ -143,11 +143,11 @@ fn the_unmet_goal_is_described_correctly_throughout_random_attempts() {
         state = state * 75 % 65_537;
         state % count
     };
-    for unit in course("en") {
-        let cases = unit.challenge.unwrap().cases;
+    for lesson in course("en") {
+        let cases = lesson.challenge.unwrap().cases;
         let commands: Vec<_> = cases.iter().flat_map(solution).collect();
         for case in cases.iter().cycle().take(60) {
-            let (first, words) = (start(case), unit.notes.template.with_roles(&case.roles));
+            let (first, words) = (start(case), lesson.notes.template.with_roles(&case.roles));
             let mut session = first.clone();
             for (_, own) in solution(case) {
                 imitate(&mut session, if below(2) == 0 { own } else { commands[below(commands.len())].1 });

@@ -1,14 +1,13 @@
 //! Every lesson has a fair challenge, and every wrong answer has an explanation, in every language.
 
 use raftwerk::lesson::challenge::Outcome;
-use raftwerk::lesson::unit::{self, Unit};
-use raftwerk::lesson::{Course, LessonStart, StudentResponse};
+use raftwerk::lesson::{Chapter, Course, Exercise, Lesson, LessonStart, StudentResponse};
 use raftwerk::text::TONGUES;
 use raftwerk_course::files;
 
-pub fn units(code: &str) -> Vec<Unit> {
-    let mut all = unit::all(&files::read("lessons/all.json"), &files::read(format!("lessons/{code}.json"))).unwrap();
-    all.retain(|unit| !unit.lesson.chapters.is_empty());
+pub fn lessons(code: &str) -> Vec<Lesson> {
+    let mut all = super::all_lessons(code);
+    all.retain(|lesson| !lesson.is_scenario());
     all
 }
 
@@ -19,8 +18,8 @@ pub fn is_written_in(code: &str, lesson: &str) -> bool {
 
 #[test]
 fn with_every_seed_the_solution_succeeds_and_waiting_does_not() {
-    for Unit { lesson, challenge, .. } in units("en") {
-        let challenge = challenge.expect(&lesson.name);
+    for lesson in lessons("en") {
+        let challenge = lesson.challenge.expect(&lesson.name);
         assert!(challenge.seeds.len() > 1, "{}", lesson.name);
         let cases = challenge.cases.iter().flat_map(|case| case.cases_and_seeds(true));
         for (challenge, seed) in challenge.cases_and_seeds(true).into_iter().chain(cases) {
@@ -35,8 +34,8 @@ fn with_every_seed_the_solution_succeeds_and_waiting_does_not() {
 
 #[test]
 fn every_challenge_has_its_text() {
-    for Unit { lesson, challenge, notes, .. } in TONGUES.iter().flat_map(|language| units(language.code)) {
-        let (challenge, words) = (challenge.unwrap(), notes.challenge);
+    for lesson in TONGUES.iter().flat_map(|language| lessons(language.code)) {
+        let (challenge, words) = (lesson.challenge.unwrap(), lesson.notes.challenge);
         let settings = if challenge.runs.len() > 1 { challenge.runs.len() } else { 0 };
         assert!(
             challenge.cases.iter().chain([&challenge]).all(|it| it.goal.len() == words.lacks.len()),
@@ -51,9 +50,9 @@ fn every_challenge_has_its_text() {
 
 #[test]
 fn every_exercise_has_its_text_and_a_reason_for_each_way_to_fail() {
-    for unit in TONGUES.iter().flat_map(|language| units(language.code)) {
-        for (exercise, follow_up) in unit.exercises.iter().zip(&unit.follow_ups) {
-            let Some(unit::Exercise { challenge, wording: words }) = exercise else { continue };
+    for lesson in TONGUES.iter().flat_map(|language| lessons(language.code)) {
+        for Chapter { exercise, follow_up, .. } in &lesson.chapters {
+            let Some(Exercise { challenge, wording: words }) = exercise else { continue };
             let counts = (words.hints.len(), words.failures.len(), words.lacks.len());
             assert_eq!(counts, (2, challenge.failures.len(), challenge.goal.len()), "{}", words.asks);
             assert!(follow_up.is_none() && !words.says.is_empty() && !words.then.is_empty(), "{}", words.asks);
@@ -65,16 +64,16 @@ fn every_exercise_has_its_text_and_a_reason_for_each_way_to_fail() {
 #[test]
 fn every_outage_links_to_its_source_and_says_what_is_simplified() {
     for (code, marker) in [("en", "simplified"), ("zh", "简化")] {
-        let mut outages = units(code);
-        outages.retain(|unit| unit.lesson.path == 5 && is_written_in(code, &unit.lesson.name));
+        let mut outages = lessons(code);
+        outages.retain(|lesson| lesson.topic == 5 && is_written_in(code, &lesson.name));
         assert!(outages.len() >= 8);
-        for Unit { lesson, wording, notes, .. } in outages {
+        for lesson @ Lesson { chapters, notes, .. } in &outages {
             assert!(matches!(&notes.source[..], [_, url] if url.starts_with("https://")), "{}", lesson.name);
-            assert!(wording.chapters.iter().any(|chapter| chapter.says.contains(marker)), "{}", lesson.name);
+            assert!(chapters.iter().any(|chapter| chapter.wording.says.contains(marker)), "{}", lesson.name);
             if notes.successor.is_none() {
-                assert_eq!(notes.note_chapter, Some(wording.chapters.len()), "{}", lesson.name);
-                let [answer, note] = wording.chapters.last_chunk().unwrap();
-                let last_screen = format!("{} {}", answer.then, note.says);
+                assert_eq!(notes.note_chapter, Some(chapters.len()), "{}", lesson.name);
+                let [answer, note] = chapters.last_chunk().unwrap();
+                let last_screen = format!("{} {}", answer.wording.then, note.wording.says);
                 assert!(last_screen.split(' ').count() <= super::WORDS_MAX, "{last_screen}");
             }
         }
@@ -83,13 +82,11 @@ fn every_outage_links_to_its_source_and_says_what_is_simplified() {
 
 #[test]
 fn exactly_the_wrong_answers_have_an_explanation_in_every_variant() {
-    let languages = TONGUES.iter().map(|language| units(language.code)).collect::<Vec<_>>();
-    for (index, Unit { lesson, wording, corrections, .. }) in units("en").into_iter().enumerate() {
+    let languages = TONGUES.iter().map(|language| lessons(language.code)).collect::<Vec<_>>();
+    for (index, lesson) in lessons("en").into_iter().enumerate() {
         for variant in 0..lesson.variants.len() {
-            let course =
-                Course::new(lesson.clone(), wording.clone(), LessonStart { variant, ..LessonStart::default() })
-                    .unwrap();
-            for (chapter, text) in wording.chapters.iter().enumerate() {
+            let course = Course::new(&lesson, LessonStart { variant, ..LessonStart::default() }).unwrap();
+            for (chapter, Chapter { wording: text, .. }) in lesson.chapters.iter().enumerate() {
                 let expected: Vec<bool> = match course.answer(chapter) {
                     Some(StudentResponse::Choice(correct)) => {
                         (0..text.choices.len()).map(|choice| choice != correct).collect()
@@ -97,12 +94,13 @@ fn exactly_the_wrong_answers_have_an_explanation_in_every_variant() {
                     Some(_) => vec![true],
                     // An authored answer is the one choice without a correction.
                     None => {
-                        let correct = corrections[chapter].iter().position(String::is_empty);
+                        let correct = text.corrections.iter().position(String::is_empty);
                         (0..text.choices.len()).map(|choice| choice != correct.unwrap()).collect()
                     }
                 };
-                for units in &languages {
-                    let found: Vec<_> = units[index].corrections[chapter].iter().map(|it| !it.is_empty()).collect();
+                for lessons in &languages {
+                    let found: Vec<_> =
+                        lessons[index].chapters[chapter].wording.corrections.iter().map(|it| !it.is_empty()).collect();
                     assert_eq!(found, expected, "{}, chapter {}, variant {}", lesson.name, chapter + 1, variant + 1);
                 }
             }

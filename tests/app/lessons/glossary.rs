@@ -1,8 +1,7 @@
 //! Checks that a sequence of texts introduces each term of the glossary before it uses it.
 
 use crate::text::locales::messages;
-use raftwerk::lesson::ChapterWording;
-use raftwerk::lesson::unit::Unit;
+use raftwerk::lesson::{Chapter, ChapterWording, Lesson};
 
 /// The words that introduce the term which follows them.
 const CUES: [&str; 9] =
@@ -52,7 +51,7 @@ pub fn used_too_early(code: &str, texts: &[impl AsRef<str>], definitions: &[&str
 }
 
 /// All text of a lesson in the order in which it can appear, except for the title, which names the topic.
-pub fn reading_order(unit: &Unit) -> Vec<String> {
+pub fn reading_order(lesson: &Lesson) -> Vec<String> {
     let question = |wording: &ChapterWording, wrong: &[String]| -> Vec<String> {
         [&wording.says, &wording.asks]
             .into_iter()
@@ -63,14 +62,14 @@ pub fn reading_order(unit: &Unit) -> Vec<String> {
             .collect()
     };
     let mut texts = Vec::new();
-    for (index, wording) in unit.wording.chapters.iter().enumerate() {
-        texts.extend([wording.says.clone(), wording.asks.clone(), unit.beat_wordings[index].shows.clone()]);
-        texts.extend(question(wording, &unit.corrections[index]));
-        texts.extend(unit.follow_ups[index].iter().flat_map(|it| question(&it.words, &it.wrong)));
-        texts.extend(unit.exercises[index].iter().flat_map(|it| question(&it.wording.as_chapter(), &it.wording.hints)));
+    for Chapter { wording, beat_wording, follow_up, exercise, .. } in &lesson.chapters {
+        texts.extend([wording.says.clone(), wording.asks.clone(), beat_wording.shows.clone()]);
+        texts.extend(question(wording, &wording.corrections));
+        texts.extend(follow_up.iter().flat_map(|it| question(&it.wording, &it.wording.corrections)));
+        texts.extend(exercise.iter().flat_map(|it| question(&it.wording.as_chapter(), &it.wording.hints)));
         texts.push(wording.button.clone());
     }
-    let words = unit.notes.challenge.clone();
+    let words = lesson.notes.challenge.clone();
     [
         texts,
         vec![words.says, words.asks],

@@ -10,10 +10,7 @@ mod released;
 mod story;
 
 use raftwerk::explain::{Headline, Write};
-use raftwerk::lesson;
-use raftwerk::lesson::beat::Beats;
-use raftwerk::lesson::unit::Unit;
-use raftwerk::lesson::{ChapterWording, Course, Lesson, LessonStart, LessonWording, Question, StudentResponse, unit};
+use raftwerk::lesson::{self, Chapter, ChapterWording, Course, Lesson, LessonStart, Question, StudentResponse, Timing};
 use raftwerk::raft::ReplicaSet;
 use raftwerk::reports::text_columns;
 use raftwerk::scenario::Run;
@@ -27,12 +24,12 @@ const WORDS_MAX: usize = 55;
 const BEATS_SHOWN: usize = 3;
 
 /// Whatever the variant, each question has an answer, and only one unless several nodes are right.
-fn check_answers(lesson: &Lesson, wording: &LessonWording) {
-    for variant in &lesson.variants {
-        for (place, chapter) in lesson.chapters.iter().enumerate() {
-            let Some(question) = &chapter.asks else { continue };
-            let (_, shown) = variant.places[place];
-            let session = variant.at(chapter, shown.unwrap_or(variant.places[place].0)).expect("a good run");
+fn check_answers(lesson: &Lesson) {
+    for (place, chapter) in lesson.chapters.iter().enumerate() {
+        for (variant, timing) in lesson.variants.iter().zip(&chapter.timings) {
+            let Some(question) = &chapter.question else { continue };
+            let Timing { position: begins, answer_position: shown, .. } = *timing;
+            let session = variant.at(chapter, shown.unwrap_or(begins)).expect("a good run");
             let what = format!("{}, chapter {}, seed {}", lesson.name, place + 1, variant.seed);
             match question {
                 // The text decides the answer.
@@ -40,13 +37,14 @@ fn check_answers(lesson: &Lesson, wording: &LessonWording) {
 
                 Question::Choices(all) => {
                     let holding = all.iter().filter(|&&condition| session.holds(condition, 0)).count();
-                    let has_none = wording.chapters[place].choices.len() > all.len();
+                    let has_none = chapter.wording.choices.len() > all.len();
                     assert!(holding == 1 || holding == 0 && has_none, "{what}: exactly one choice is true");
                 }
                 // Nobody can do it: the lesson has no way either.
                 Question::Task(_) if shown.is_none() => {}
+                // The student builds the run.
+                Question::Majority(_) => {}
                 Question::Task(all) => {
-                    let (begins, _) = variant.places[place];
                     let is_done = |session: &Session| all.iter().all(|&condition| session.holds(condition, begins));
                     assert!(
                         !is_done(&variant.at(chapter, begins).expect("a good run")),
@@ -73,22 +71,21 @@ fn openings(said: &ChapterWording, has_beats: bool) -> Vec<String> {
     parts
 }
 
-fn check_words(lesson: &Lesson, wording: &LessonWording, beats: &[Beats]) {
-    assert_eq!(lesson.chapters.len(), wording.chapters.len(), "{}: as many texts as chapters", lesson.name);
-    for (place, (chapter, said)) in lesson.chapters.iter().zip(&wording.chapters).enumerate() {
+fn check_words(lesson: &Lesson) {
+    for (place, chapter @ Chapter { wording: said, .. }) in lesson.chapters.iter().enumerate() {
         let what = format!("{}, chapter {}", lesson.name, place + 1);
-        let has_beats = beats.get(place).is_some_and(|beats| !beats.opening.is_empty());
+        let has_beats = !chapter.timings[0].beats.opening.is_empty();
         for text in openings(said, has_beats).into_iter().chain([said.then.clone()]) {
             let count = text.split_whitespace().count();
             assert!(count <= WORDS_MAX, "{what}: {count} words");
         }
-        assert_eq!(chapter.asks.is_some(), !said.asks.is_empty(), "{what}: a question has words");
+        assert_eq!(chapter.question.is_some(), !said.asks.is_empty(), "{what}: a question has words");
         assert_eq!(
-            chapter.asks.is_some(),
+            chapter.question.is_some(),
             !said.then.is_empty(),
             "{what}: questions and tasks have a `then`, nothing else does"
         );
-        let choices = match &chapter.asks {
+        let choices = match &chapter.question {
             Some(Question::Choices(all)) if all.is_empty() => 3..=3,
             Some(Question::Choices(all)) => all.len()..=all.len() + 2,
             _ => 0..=0,
@@ -98,11 +95,10 @@ fn check_words(lesson: &Lesson, wording: &LessonWording, beats: &[Beats]) {
 }
 
 /// Whoever only presses the one button gets to the end.
-fn check_course(lesson: &Lesson, wording: &LessonWording) {
-    let mut course =
-        Course::new(lesson.clone(), wording.clone(), LessonStart::default()).expect("its files fit each other");
+fn check_course(lesson: &Lesson) {
+    let mut course = Course::new(lesson, LessonStart::default()).expect("its files fit each other");
     loop {
-        if course.is_open() {
+        if course.is_open() && course.attempt().is_none() {
             course.guess(StudentResponse::ShowMe);
             let mut session = course.open().expect("a good run");
             while session.position() < course.position() && session.step() {}
@@ -112,11 +108,13 @@ fn check_course(lesson: &Lesson, wording: &LessonWording) {
             break;
         }
     }
-    assert_eq!(course.place().0 + 1, lesson.chapters.len());
+    assert_eq!(course.place().0 + 1, lesson.step_count());
 }
 
-fn words(code: &str) -> BTreeMap<String, LessonWording> {
-    serde_json::from_str(&files::read(format!("lessons/{code}.json"))).unwrap()
+/// With the scenarios.
+pub fn all_lessons(code: &str) -> Vec<Lesson> {
+    let lessons = Lesson::read_all(&files::read("lessons/all.json"), &files::read(format!("lessons/{code}.json")));
+    lessons.expect("each lesson has a text with as many chapters")
 }
 
 #[test]
@@ -128,37 +126,42 @@ fn every_claim_holds_and_the_generated_files_are_current() {
 
 #[test]
 fn every_lesson_fits_its_text_and_can_be_completed() {
-    for Unit { lesson, wording, beats, .. } in
-        unit::all(&files::read("lessons/all.json"), &files::read("lessons/en.json")).unwrap()
-    {
-        if let Some(walkthrough) = lesson::walkthrough::Walkthrough::from_link(&lesson.fragment(&wording)).unwrap() {
-            assert!(walkthrough.steps.iter().map(|step| &step.note).eq(wording.chapters.iter().map(|it| &it.says)));
+    for lesson in all_lessons("en") {
+        if let Some(walkthrough) = lesson::walkthrough::Walkthrough::from_link(&lesson.scenario_link()).unwrap() {
+            assert!(
+                walkthrough.steps.iter().map(|step| &step.note).eq(lesson.chapters.iter().map(|it| &it.wording.says))
+            );
             continue;
         }
-        if lesson.chapters.is_empty() {
-            let run = Run::from_link(&lesson.still).expect("a valid link").expect("a link");
-            assert_eq!(wording.title, run.title, "lessons/en.json, {}", lesson.name);
+        if lesson.is_scenario() {
+            let run = Run::from_link(&lesson.thumbnail_link).expect("a valid link").expect("a link");
+            assert_eq!(lesson.title, run.title, "lessons/en.json, {}", lesson.name);
             continue;
         }
-        check_words(&lesson, &wording, beats.first().map_or(&[], Vec::as_slice));
-        check_answers(&lesson, &wording);
-        check_course(&lesson, &wording);
+        check_words(&lesson);
+        check_answers(&lesson);
+        check_course(&lesson);
     }
 }
 
 #[test]
 fn every_lesson_is_translated() {
     for language in &TONGUES {
-        translated(language.code, &words(language.code), &words("en"));
+        translated(language.code, &all_lessons(language.code), &all_lessons("en"));
     }
 }
 
 /// A language says the same lessons with words of its own, which fit their places.
-fn translated(code: &str, all: &BTreeMap<String, LessonWording>, english: &BTreeMap<String, LessonWording>) {
-    assert!(all.keys().eq(english.keys()), "lessons/{code}.json has the same lessons as lessons/en.json");
-    for ((name, own), english) in all.iter().zip(english.values()) {
+fn translated(code: &str, all: &[Lesson], english: &[Lesson]) {
+    let texts = |code: &str| -> BTreeMap<String, serde_json::Value> {
+        serde_json::from_str(&files::read(format!("lessons/{code}.json"))).unwrap()
+    };
+    assert!(texts(code).keys().eq(texts("en").keys()), "lessons/{code}.json has the same lessons as lessons/en.json");
+    for (own @ Lesson { name, .. }, english) in all.iter().zip(english) {
         assert_eq!(own.chapters.len(), english.chapters.len(), "lessons/{code}.json, {name}");
-        for (own, english) in own.chapters.iter().zip(&english.chapters) {
+        for (Chapter { wording: own, .. }, Chapter { wording: english, .. }) in
+            own.chapters.iter().zip(&english.chapters)
+        {
             let has = |it: &ChapterWording| [&it.says, &it.asks, &it.then, &it.button].map(String::is_empty);
             let is_same = has(own) == has(english) && own.choices.len() == english.choices.len();
             assert!(is_same, "lessons/{code}.json, {name} lacks a text: {}", english.says);
@@ -178,9 +181,9 @@ fn a_headline_that_has_a_lesson_finds_it() {
         Headline::Waits { write, on: 1, need, is_old: false },
         Headline::Waits { write, on: 3, need, is_old: true },
     ];
-    let english = words("en");
+    let english = all_lessons("en");
     for headline in headlines {
         let name = headline.lesson().expect("it has a lesson");
-        assert!(english.contains_key(name), "{name}");
+        assert!(english.iter().any(|lesson| lesson.name == name), "{name}");
     }
 }

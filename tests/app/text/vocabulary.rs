@@ -1,20 +1,24 @@
 //! The text uses the terms of the Raft paper and of Kafka.
 
-use crate::lessons::challenges::units;
+use crate::lessons::all_lessons;
+use crate::lessons::challenges::lessons;
 use crate::lessons::glossary::reading_order;
 use crate::text::locales::{files, messages};
-use raftwerk::lesson::LessonWording;
+use raftwerk::lesson::Lesson;
 use raftwerk::text::TONGUES;
 use std::collections::BTreeMap;
 use std::fs;
 
-fn lessons(code: &str) -> BTreeMap<String, LessonWording> {
-    serde_json::from_str(&fs::read_to_string(format!("lessons/{code}.json")).unwrap()).unwrap()
+fn lessons_by_name(code: &str) -> BTreeMap<String, Lesson> {
+    all_lessons(code).into_iter().map(|lesson| (lesson.name.clone(), lesson)).collect()
 }
 
-fn visible(lesson: &LessonWording) -> Vec<&str> {
-    let chapters =
-        lesson.chapters.iter().flat_map(|it| [&it.says, &it.asks, &it.then, &it.button].into_iter().chain(&it.choices));
+fn visible(lesson: &Lesson) -> Vec<&str> {
+    let chapters = lesson
+        .chapters
+        .iter()
+        .map(|it| &it.wording)
+        .flat_map(|it| [&it.says, &it.asks, &it.then, &it.button].into_iter().chain(&it.choices));
     chapters.chain([&lesson.title]).map(String::as_str).collect()
 }
 
@@ -32,11 +36,11 @@ fn no_text_uses_a_nonstandard_phrase() {
     let mut texts = Vec::new();
     for language in &TONGUES {
         texts.extend(messages(&format!("locales/{}", language.code)).into_values());
-        texts.extend(lessons(language.code).values().flat_map(visible).map(str::to_owned));
-        for unit in units(language.code) {
-            texts.extend(reading_order(&unit));
+        texts.extend(lessons_by_name(language.code).values().flat_map(visible).map(str::to_owned));
+        for lesson in lessons(language.code) {
+            texts.extend(reading_order(&lesson));
             // The other phrasings are never shown, and use the words of students.
-            texts.extend(unit.answers.into_iter().flat_map(|mut it| [it.questions.remove(0), it.answer]));
+            texts.extend(lesson.answers.into_iter().flat_map(|mut it| [it.questions.remove(0), it.answer]));
         }
     }
     let title = |file| raftwerk::scenario::Run::from_json(&fs::read_to_string(file).unwrap()).unwrap().title;
@@ -69,7 +73,7 @@ fn the_lessons_teach_the_standard_terms() {
         线性一致性, 请求, 响应, 提交索引, 高水位, 纪元, 至少一样新, 共识, 复制状态机, 快速回退, 快照, 学习者, 重定向, \
         租约, 事件执行器, 优雅关闭, 模拟时间";
     for (code, terms) in [("en", english), ("en", names), ("zh", chinese), ("zh", names)] {
-        let text = lessons(code).values().flat_map(visible).collect::<Vec<_>>().join("\n");
+        let text = lessons_by_name(code).values().flat_map(visible).collect::<Vec<_>>().join("\n");
         let missing: Vec<_> = terms.split(", ").filter(|term| !has(&text, term)).collect();
         assert!(missing.is_empty(), "{code}: {missing:?}");
     }
@@ -78,8 +82,8 @@ fn the_lessons_teach_the_standard_terms() {
 #[test]
 fn every_lesson_ends_with_its_rule_and_source() {
     for (code, marker) in [("en", "Rule: "), ("zh", "规则：")] {
-        for (name, lesson) in lessons(code) {
-            let Some(last) = lesson.chapters.last() else { continue };
+        for (name, lesson) in lessons_by_name(code) {
+            let Some(last) = lesson.chapters.last().map(|it| &it.wording) else { continue };
             let ending = if last.then.is_empty() { &last.says } else { &last.then };
             let rule = ending.split_once(marker).unwrap_or_default().1;
             assert!(rule.contains('§') || rule.contains("KIP-"), "{code}, {name}: {ending}");
@@ -87,10 +91,22 @@ fn every_lesson_ends_with_its_rule_and_source() {
     }
 }
 
+/// Whether the title, keywords and chapters contain every word of `query`, ignoring case. A number must follow the word
+/// before it, as in "figure 2", because most lessons contain most digits.
+fn mentions(lesson: &Lesson, query: &str) -> bool {
+    let chapter_texts = lesson.chapters.iter().flat_map(|it| [&it.wording.says, &it.wording.asks, &it.wording.then]);
+    let texts: Vec<_> =
+        [&lesson.title, &lesson.keywords].into_iter().chain(chapter_texts).map(|text| text.to_lowercase()).collect();
+    let query = query.to_lowercase();
+    let words: Vec<_> = query.split_whitespace().collect();
+    let mut phrases = words.chunk_by(|_, next| next.parse::<u32>().is_ok()).map(|phrase| phrase.join(" "));
+    phrases.all(|phrase| texts.iter().any(|text| text.contains(&phrase)))
+}
+
 #[test]
-fn search_finds_the_names_that_the_paper_and_kafka_use() {
+fn the_lessons_mention_the_names_that_the_paper_and_kafka_use() {
     for language in &TONGUES {
-        let lessons = lessons(language.code);
+        let lessons = lessons_by_name(language.code);
         for (query, name) in [
             ("RequestVote", "who-leads"),
             ("appendentries", "write-done"),
@@ -114,9 +130,9 @@ fn search_finds_the_names_that_the_paper_and_kafka_use() {
             ("mock time", "graceful-shutdown"),
             ("KIP-853", "replace-a-controller"),
         ] {
-            assert!(lessons[name].matches(query), "{}: {query}", language.code);
-            assert!(!lessons["no-answer"].matches(query), "{}: {query}", language.code);
+            assert!(mentions(&lessons[name], query), "{}: {query}", language.code);
+            assert!(!mentions(&lessons["no-answer"], query), "{}: {query}", language.code);
         }
-        assert!(!lessons["old-entry"].matches("figure 2"));
+        assert!(!mentions(&lessons["old-entry"], "figure 2"));
     }
 }

@@ -105,7 +105,7 @@ pub struct Beats {
     /// The beats after the student has responded, one for each line of [`BeatWording::shows`]. The last is at the
     /// position that reveals the answer.
     pub answer: Vec<Beat>,
-    /// The moment at which the [follow-up question](super::unit::FollowUp) is asked. `None` if the run stays at the
+    /// The moment at which the [follow-up question](super::FollowUp) is asked. `None` if the run stays at the
     /// answer.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub follow_up: Option<Beat>,

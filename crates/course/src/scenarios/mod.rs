@@ -4,12 +4,12 @@
 mod figures;
 
 use crate::files;
-use raftwerk::lesson::Lesson;
+use raftwerk::lesson::file::LessonEntry;
 use raftwerk::lesson::walkthrough::Walkthrough;
 use raftwerk::scenario::Run;
 
-/// The section of the list (`Lesson::path`) that has the scenarios.
-const SCENARIO_SECTION: usize = 6;
+/// The heading (`Lesson::topic`) under which the scenarios are listed.
+const SCENARIO_TOPIC: usize = 6;
 
 pub const ALL: [&str; 8] = [
     "figure-7",
@@ -22,9 +22,8 @@ pub const ALL: [&str; 8] = [
     "bad-network",
 ];
 
-/// A scenario's entry in the list: a [`Lesson`] without chapters. Its field `still`, from which a lesson's thumbnail is
-/// drawn, holds the link that the scenario opens.
-pub fn card(name: &str) -> Lesson {
+/// A scenario's entry in the list: a lesson without chapters, which opens the link of its thumbnail.
+pub fn entry(name: &str) -> LessonEntry {
     let walkthrough_link =
         |steps: Result<_, String>| Walkthrough::new(String::new(), steps.expect(name)).link().expect(name);
     let link = match name {
@@ -32,15 +31,7 @@ pub fn card(name: &str) -> Lesson {
         "figure-8" => walkthrough_link(figures::figure_8()),
         _ => Run::from_json(&files::read(format!("scenarios/{name}.json"))).expect("a valid scenario").to_link(),
     };
-    Lesson {
-        name: name.to_owned(),
-        path: SCENARIO_SECTION,
-        minutes: 0,
-        still: link,
-        next: String::new(),
-        chapters: Vec::new(),
-        variants: Vec::new(),
-    }
+    LessonEntry { name: name.to_owned(), topic: SCENARIO_TOPIC, thumbnail_link: link, ..LessonEntry::default() }
 }
 
 /// What each step of a walkthrough needs on screen, such as the logs or the entry at index 2.

@@ -6,7 +6,7 @@ use crate::pages::escape;
 
 pub(super) const INDEX_PAGE: &str = "index";
 
-/// The sections of the lesson list, in display order: the number (`Lesson::path`), and the Fluent ids of the heading
+/// The sections of the lesson list, in display order: the number (`Lesson::topic`), and the Fluent ids of the heading
 /// and the description.
 const SECTIONS: [(usize, &str, &str); 6] = [
     (COURSE_SECTION, "lessons-course", "lessons-course-about"),

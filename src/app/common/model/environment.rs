@@ -2,8 +2,7 @@
 //! version.
 
 use super::log_import::{Imported, LogRequest};
-use crate::lesson::LessonStart;
-use crate::lesson::unit::Unit;
+use crate::lesson::{Lesson, LessonStart};
 use std::rc::Rc;
 
 /// A value that is stored between visits.
@@ -20,7 +19,7 @@ pub enum Slot {
 }
 
 /// All lessons in one language. Empty until they have loaded.
-pub type Units = Rc<[Unit]>;
+pub type LoadedLessons = Rc<[Lesson]>;
 
 /// The environment of the page.
 pub trait PageEnvironment {

@@ -70,19 +70,19 @@ impl Page {
             PageMsg::StateEditor(msg) => self.edit_table(msg, environment),
             PageMsg::Walkthrough(msg) => {
                 self.edit_walkthrough(
-                    |author, context, units, environment| author.update(msg, context, units, environment),
+                    |author, context, lessons, environment| author.update(msg, context, lessons, environment),
                     environment,
                 );
             }
             PageMsg::IncludedChapter(msg) => {
                 self.edit_walkthrough(
-                    |author, _, units, environment| author.update_chapter(msg, units, environment),
+                    |author, _, lessons, environment| author.update_chapter(msg, lessons, environment),
                     environment,
                 );
             }
             PageMsg::Document(msg) => self.update_document(msg, environment),
             PageMsg::UndoOrRedo(direction, is_in_editor) => self.undo_or_redo(direction, is_in_editor, environment),
-            PageMsg::BeginLesson(unit, start) => lessons::start(self, *unit, start, environment),
+            PageMsg::BeginLesson(lesson, start) => lessons::start(self, &lesson, start, environment),
             PageMsg::StartGoal(name) => lessons::start_goal(self, name, environment),
             PageMsg::ShowSearchTarget(target) => self.show_search_target(target, environment),
             PageMsg::WhatIf(msg) => jobs::update_what_if(self, msg, environment),

@@ -23,7 +23,7 @@ use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::view_state::Overlay;
 use crate::app::stage::saved_runs::model::current::Source;
 use crate::app::stage::saved_runs::model::input::{self, Document};
-use crate::lesson::unit::Unit;
+use crate::lesson::Lesson;
 use crate::lesson::walkthrough::{Step, Walkthrough};
 use crate::scenario::link::LinkError;
 use crate::session::Session;
@@ -89,7 +89,7 @@ impl Page {
         match self.active_editor() {
             Some(EditorKind::Walkthrough) => {
                 self.edit_walkthrough(
-                    |author, context, units, environment| author.edit_document(&msg, context, units, environment),
+                    |author, context, lessons, environment| author.edit_document(&msg, context, lessons, environment),
                     environment,
                 );
             }
@@ -117,11 +117,11 @@ impl Page {
     /// Calls `edit` on the walkthrough editor, and applies the effects that it returns.
     pub(super) fn edit_walkthrough(
         &mut self,
-        edit: impl FnOnce(&mut Author, RunContext<'_>, &[Unit], &mut dyn PageEnvironment) -> Vec<Effect>,
+        edit: impl FnOnce(&mut Author, RunContext<'_>, &[Lesson], &mut dyn PageEnvironment) -> Vec<Effect>,
         environment: &mut dyn PageEnvironment,
     ) {
         let mut author = std::mem::take(&mut self.author);
-        let effects = edit(&mut author, self.context(), &self.lesson_tracker.units, environment);
+        let effects = edit(&mut author, self.context(), &self.lesson_tracker.lessons, environment);
         (self.author, self.notice, self.documents.undo_targets_run) = (author, None, false);
         self.apply_all(effects, environment);
         self.clear_link_if_edited(EditorKind::Walkthrough, environment);

@@ -8,8 +8,8 @@ use crate::app::common::model::environment::PageEnvironment;
 use crate::app::common::model::route::{BEAT, COMPARE, NODE, PANEL, Parameters, Route, Subject, TASKS, UNTIL, WHY};
 use crate::app::panels::protocol_view::model::url::{restore_view, selection_parameter, view_parameters};
 use crate::app::panels::share::model::targets::{Shareable, Sharing};
+use crate::lesson::Course;
 use crate::lesson::walkthrough::Walkthrough;
-use crate::lesson::{Course, Lesson, LessonWording};
 
 impl Page {
     /// Opens the run in the URL fragment, or else the last saved run, or else a new one.
@@ -17,14 +17,6 @@ impl Page {
     pub fn new(fragment: &str, environment: &mut dyn PageEnvironment) -> Self {
         let mut page = Self::empty(environment);
         page.start(fragment, None, environment);
-        page
-    }
-
-    /// Opens a lesson, as on a first visit.
-    #[must_use]
-    pub fn with_lesson(lesson_and_wording: (Lesson, LessonWording), environment: &mut dyn PageEnvironment) -> Self {
-        let mut page = Self::empty(environment);
-        page.start("", Some(lesson_and_wording.into()), environment);
         page
     }
 

@@ -11,8 +11,7 @@ use crate::app::places::lessons::model::progress::LessonProgress;
 use crate::app::places::lessons::model::record::{hand_in, update_record};
 use crate::app::places::lessons::model::tracker::{Resumption, should_resume};
 use crate::app::stage::run::model::lesson_player::finished_lessons;
-use crate::lesson::unit::Unit;
-use crate::lesson::{Course, LessonStart, StudentResponse, story};
+use crate::lesson::{Course, Lesson, LessonStart, StudentResponse, story};
 use crate::raft::ReplicaSet;
 use crate::text::{Failure, Notice};
 
@@ -37,14 +36,13 @@ fn save_answer_beat(course: &Course, index: Option<usize>, environment: &mut dyn
 }
 
 /// Starts a lesson with its stored answers and attempt.
-pub fn start(page: &mut Page, unit: Unit, mut lesson_start: LessonStart, environment: &mut dyn PageEnvironment) {
+pub fn start(page: &mut Page, lesson: &Lesson, mut lesson_start: LessonStart, environment: &mut dyn PageEnvironment) {
     page.prepare_for_lesson();
-    let stored_progress =
-        LessonProgress::load(&unit.lesson.name, lesson_start.variant, environment).unwrap_or_default();
+    let stored_progress = LessonProgress::load(&lesson.name, lesson_start.variant, environment).unwrap_or_default();
     let resumed_progress =
-        Some(&stored_progress).filter(|progress| should_resume(progress, &unit, lesson_start, environment));
+        Some(&stored_progress).filter(|progress| should_resume(progress, &lesson, lesson_start, environment));
     lesson_start.chapter = resumed_progress.map_or(lesson_start.chapter, |progress| progress.chapter);
-    page.control().begin_unit(unit, lesson_start);
+    page.control().begin_lesson(lesson, lesson_start);
     // A notice at this point would say that the lesson could not be opened.
     if let (Some(course), None) = (page.school.course_mut(), &page.notice) {
         stored_progress.restore_answers(course);

@@ -18,8 +18,7 @@ use crate::app::places::what_if::model::state::WhatIfMsg;
 use crate::app::stage::playback::model::bulk::Bulk;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::view_state::ViewMsg;
-use crate::lesson::LessonStart;
-use crate::lesson::unit::Unit;
+use crate::lesson::{Lesson, LessonStart};
 use crate::raft::{Family, ReplicaId};
 
 #[derive(Clone, Debug)]
@@ -50,7 +49,7 @@ pub enum PageMsg {
     /// The undo or redo key. The flag says that the focus is in an editor.
     UndoOrRedo(Direction, bool),
     /// Starts or resumes a lesson.
-    BeginLesson(Box<Unit>, LessonStart),
+    BeginLesson(Box<Lesson>, LessonStart),
     /// Sets the task that a shared link names for its run. See [`goal`](crate::lesson::goal).
     StartGoal(String),
     /// Opens the glossary term, the rule or the panel that the user selected among the search results.

@@ -143,7 +143,9 @@ impl Page {
             Target::WalkthroughEditor => {
                 self.look.close();
                 self.edit_walkthrough(
-                    |author, context, units, environment| author.update(AuthorMsg::Open, context, units, environment),
+                    |author, context, lessons, environment| {
+                        author.update(AuthorMsg::Open, context, lessons, environment)
+                    },
                     environment,
                 );
             }

@@ -17,8 +17,7 @@ use crate::app::stage::playback::model::player::PlaybackState;
 use crate::app::stage::saved_runs::model::current::{self, RunsMsg, Source};
 use crate::app::stage::saved_runs::model::store::migrate_tab;
 use crate::label;
-use crate::lesson::LessonStart;
-use crate::lesson::unit::Unit;
+use crate::lesson::{Lesson, LessonStart};
 use crate::scenario::Run;
 use crate::session::Session;
 use crate::text::{Failure, Notice};
@@ -165,11 +164,11 @@ impl Page {
     }
 
     /// Opens the first run of the tab: a lesson, or else the run in the fragment, the last saved one or a new one.
-    pub(super) fn start(&mut self, fragment: &str, lesson: Option<Unit>, environment: &mut dyn PageEnvironment) {
+    pub(super) fn start(&mut self, fragment: &str, lesson: Option<Lesson>, environment: &mut dyn PageEnvironment) {
         migrate_tab(environment);
         let fragment = self.adopt_newer_drafts(fragment, environment);
         match lesson {
-            Some(unit) => super::lessons::start(self, unit, LessonStart::default(), environment),
+            Some(lesson) => super::lessons::start(self, &lesson, LessonStart::default(), environment),
             None => self.open(RunsMsg::Address(fragment.to_owned()), environment),
         }
         self.return_to_document(environment);

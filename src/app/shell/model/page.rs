@@ -160,7 +160,7 @@ impl Page {
             view_state: &mut self.look,
             protocol_view: &mut self.protocol_view,
             lesson_player: &mut self.school,
-            units: &self.lesson_tracker.units,
+            lessons: &self.lesson_tracker.lessons,
             toolbar: &mut self.toolbar,
             compared_run: &mut self.beside,
             schedule_at_us: &mut self.later_us,

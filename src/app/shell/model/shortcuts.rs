@@ -159,8 +159,8 @@ pub fn adjacent_lesson(page: &Page, key: Key) -> Option<Subject> {
             }
         }
         _ if leads_to_previous_lesson(page, key) => {
-            let previous_unit = page.lesson_tracker.units.iter().find(|unit| unit.lesson.next == course.name())?;
-            (previous_unit.lesson.name.clone(), previous_unit.step_count().checked_sub(1)?)
+            let previous_lesson = page.lesson_tracker.lessons.iter().find(|lesson| lesson.next == course.name())?;
+            (previous_lesson.name.clone(), previous_lesson.step_count().checked_sub(1)?)
         }
         _ => return None,
     };

@@ -126,7 +126,7 @@ fn current_panel(page: &Page, callbacks: &Callbacks) -> Option<Html> {
         Overlay::Membership => membership::ui::panel(context),
         Overlay::Walkthrough => walkthrough::ui::editor::panel(
             &page.author,
-            &page.lesson_tracker.units,
+            &page.lesson_tracker.lessons,
             on_effect,
             &callbacks.page.reform(PageMsg::Walkthrough),
             &callbacks.page.reform(PageMsg::IncludedChapter),
@@ -144,7 +144,7 @@ fn current_panel(page: &Page, callbacks: &Callbacks) -> Option<Html> {
                 page.sharing()?,
                 page.offered_walkthrough().map(|content| SharedWalkthrough {
                     content: content.clone(),
-                    step_count: step_count(content, &page.lesson_tracker.units),
+                    step_count: step_count(content, &page.lesson_tracker.lessons),
                     is_presentation: is_for_class(page),
                 }),
                 callbacks.page.reform(|()| PageMsg::Walkthrough(AuthorMsg::Open)),
@@ -216,7 +216,7 @@ pub fn sidebar(
                         { disabled_rules_warning(session) }
                     }
                     if is_authoring && page.look.overlay() == Overlay::None {
-                        { author_bar(&page.author, &page.lesson_tracker.units, can_add_step, &on_author_msg) }
+                        { author_bar(&page.author, &page.lesson_tracker.lessons, can_add_step, &on_author_msg) }
                     }
                     if let Some(note) = note_above_panel {
                         <p class="title asked">{ note }</p>

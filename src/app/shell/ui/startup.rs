@@ -3,13 +3,13 @@
 use super::root;
 use super::update_offer::UpdateOffer;
 use crate::app::common::ui::browser;
-use crate::lesson::unit;
+use crate::lesson::Lesson;
 
 /// Creates the model. `lesson_file` is the file of the lesson that the URL names, if it has been downloaded.
 pub fn begin(language_code: &str, lesson_file: Option<&str>) {
     browser::report_panics();
     crate::app::common::view::wording::switch_language(language_code);
-    root::create_app(lesson_file.and_then(unit::from_lesson_file));
+    root::create_app(lesson_file.and_then(Lesson::read_linked));
 }
 
 /// Renders the page in place of its static first picture.

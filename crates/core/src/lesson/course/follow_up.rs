@@ -5,29 +5,31 @@
 
 use super::step::{Prompt, Step};
 use super::{Course, Ordering, Stage, StudentResponse};
-use crate::lesson::ChapterWording;
-use crate::lesson::beat::Beat;
+use crate::lesson::beat::{Beat, Beats};
 use crate::lesson::challenge::Attempt;
-use crate::lesson::unit::{Exercise, FollowUp, Notes};
+use crate::lesson::{ChapterWording, Exercise, FollowUp, Notes};
 
 impl Step {
-    /// Adds a question about the moment at which this step ends. `corrections` explain the wrong choices.
-    /// `correct_order` is empty unless the choices are to be put in order.
-    pub(super) fn add_follow_up(
-        &mut self,
-        FollowUp { words: mut wording, wrong: corrections, order: correct_order }: FollowUp,
-    ) {
+    /// Adds a question about the moment at which this step ends.
+    pub(super) fn add_follow_up(&mut self, FollowUp { mut wording, order }: FollowUp, chapter_beats: &Beats) {
         // The label of the chapter's button announces the next chapter, so it moves to the follow-up, which now
         // precedes that.
         wording.button = std::mem::take(&mut self.wording.button);
         let position = self.answer_position.unwrap_or(self.position);
-        let prompt =
-            if correct_order.is_empty() { Prompt::authored(&corrections) } else { Prompt::Order(correct_order) };
-        self.follow_up = Some(Box::new(Self { position, wording, corrections, prompt, ..self.clone() }));
+        let prompt = if order.is_empty() { Prompt::authored(&wording.corrections) } else { Prompt::Order(order) };
+        let mut follow_up = Self { position, wording, prompt, ..self.clone() };
+        // A follow-up with a beat of its own is asked at that event. Any other keeps the marks and the labels of the
+        // sentence before it.
+        let last_beat = chapter_beats.answer.last().or_else(|| chapter_beats.opening.last());
+        let kept_beat = last_beat.filter(|beat| beat.position == position);
+        if let Some(beat) = chapter_beats.follow_up.as_ref().or(kept_beat) {
+            follow_up.ask_at(beat);
+        }
+        self.follow_up = Some(Box::new(follow_up));
     }
 
     /// Asks this follow-up at a beat's event, with its marks. The choices need the room of a speech bubble.
-    pub(super) fn ask_at(&mut self, beat: &Beat) {
+    fn ask_at(&mut self, beat: &Beat) {
         self.position = beat.position;
         self.answer_position = Some(beat.position);
         self.highlighted_nodes.clone_from(&beat.nodes);

@@ -1,7 +1,8 @@
 //! Tracks a student's progress through a [lesson](super), a [walkthrough] or the goal that a shared link sets.
 //!
-//! All three are converted to a list of [`Step`]s, each with a run, some text and perhaps a question. The released
-//! methods call a step a chapter. A step is *open* until the student has answered its question or solved its task.
+//! All three are converted to a list of [`Step`]s, each with a run, some text and perhaps a question. The steps of
+//! a lesson are its chapters and its challenge. A step is *open* until the student has answered its question or solved
+//! its task.
 //!
 //! A [`Course`] does not play runs itself. For each step, its caller:
 //!
@@ -29,9 +30,8 @@ pub use story::StoryPlace;
 
 use super::beat::{BeatWording, Beats};
 use super::majorities::{Demonstration, Majorities};
-use super::unit::Notes;
 use super::walkthrough::{self, Walkthrough};
-use super::{ChapterWording, LessonStart, replay};
+use super::{ChapterWording, LessonStart, Notes, replay};
 use crate::raft::ReplicaId;
 use crate::session::{Condition, Session};
 use step::{Prompt, Step};
@@ -154,7 +154,7 @@ impl Course {
     #[doc(hidden)]
     pub fn correction(&self) -> Option<&str> {
         if let Some(ordering) = self.ordering() {
-            return self.current_step().corrections.get(ordering.mistake?).map(String::as_str);
+            return self.words().corrections.get(ordering.mistake?).map(String::as_str);
         }
         let correction_index = match self.stage {
             Stage::Shown(StudentResponse::Choice(correction_index)) => correction_index,
@@ -162,7 +162,7 @@ impl Course {
             Stage::Shown(StudentResponse::Node(_)) => 0,
             _ => return None,
         };
-        self.current_step().corrections.get(correction_index).filter(|_| !self.was_correct).map(String::as_str)
+        self.words().corrections.get(correction_index).filter(|_| !self.was_correct).map(String::as_str)
     }
 
     /// Whether the question of a chapter was answered wrongly or skipped.

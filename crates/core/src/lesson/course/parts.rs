@@ -5,31 +5,30 @@
 
 use super::step::{Origin, Prompt, Step};
 use super::{Course, Source};
-use crate::lesson::unit::Unit;
 use crate::lesson::walkthrough::{self, LINE_MAX, NOTE_MAX, Walkthrough};
-use crate::lesson::{ChapterWording, LessonStart};
+use crate::lesson::{ChapterWording, Lesson, LessonStart};
 use crate::scenario::{Run, plain};
 use std::ops::Range;
 
 impl Course {
-    /// Starts a walkthrough with its lessons from `units`. `None` if it is invalid.
+    /// Starts a walkthrough, and takes the lessons that it includes from `lessons`. `None` if it is invalid.
     #[doc(hidden)]
-    pub fn of_walkthrough(walkthrough: Walkthrough, units: &[Unit]) -> Option<Self> {
+    pub fn of_walkthrough(walkthrough: Walkthrough, lessons: &[Lesson]) -> Option<Self> {
         let mut steps = Vec::new();
         for (part, step) in walkthrough.steps.iter().enumerate() {
-            let part_steps = if step.is_lesson() { included_steps(step, units) } else { vec![authored_step(step)?] };
+            let part_steps = if step.is_lesson() { included_steps(step, lessons) } else { vec![authored_step(step)?] };
             steps.extend(part_steps.into_iter().map(|step| Step { walkthrough_step_index: part, ..step }));
         }
         let title = plain(&walkthrough.title, LINE_MAX);
         Self::of_steps(Source::Walkthrough(walkthrough), title, steps, LessonStart::default())
     }
 
-    /// Switches the included lessons to the language of `units`. It does nothing if that would change which lessons or
+    /// Switches the included lessons to the language of `lessons`. It does nothing if that would change which lessons or
     /// chapters are missing, because the steps would no longer correspond.
     #[doc(hidden)]
-    pub fn translate_parts(&mut self, units: &[Unit]) {
+    pub fn translate_parts(&mut self, lessons: &[Lesson]) {
         let translated_course =
-            self.walkthrough().and_then(|walkthrough| Self::of_walkthrough(walkthrough.clone(), units));
+            self.walkthrough().and_then(|walkthrough| Self::of_walkthrough(walkthrough.clone(), lessons));
         if let Some(translated_course) =
             translated_course.filter(|course| course.missing_references().eq(self.missing_references()))
         {
@@ -72,24 +71,24 @@ impl Course {
 }
 
 /// All steps of a lesson, or of a figure of the paper, which is a walkthrough itself.
-fn unit_steps(unit: &Unit) -> Option<Vec<Step>> {
-    if unit.lesson.chapters.is_empty() {
-        let walkthrough = Walkthrough::from_link(&unit.lesson.fragment(&unit.wording)).ok()??;
+fn steps_of(lesson: &Lesson) -> Option<Vec<Step>> {
+    if lesson.is_scenario() {
+        let walkthrough = Walkthrough::from_link(&lesson.scenario_link()).ok()??;
         return walkthrough.steps.iter().map(authored_step).collect();
     }
-    Some(Course::of_unit(unit.clone(), LessonStart::default())?.steps)
+    Some(Course::new(lesson, LessonStart::default())?.steps)
 }
 
 /// The chapters that a reference names. One placeholder step represents all missing chapters.
-fn included_steps(reference: &walkthrough::Step, units: &[Unit]) -> Vec<Step> {
+fn included_steps(reference: &walkthrough::Step, lessons: &[Lesson]) -> Vec<Step> {
     let lesson_name = plain(&reference.lesson, LINE_MAX);
     let placeholder = |chapter| Step {
         origin: Origin::Missing(lesson_name.clone(), chapter),
         run_link: Run::newcomer().to_link(),
         ..Step::default()
     };
-    let unit = units.iter().find(|unit| unit.lesson.name == reference.lesson);
-    let Some((unit, lesson_steps)) = unit.zip(unit.and_then(unit_steps)) else {
+    let lesson = lessons.iter().find(|lesson| lesson.name == reference.lesson);
+    let Some((lesson, lesson_steps)) = lesson.zip(lesson.and_then(steps_of)) else {
         return vec![Step { lesson_title: Some(lesson_name.clone()), ..placeholder(None) }];
     };
     let chapter_count = lesson_steps.len();
@@ -103,7 +102,7 @@ fn included_steps(reference: &walkthrough::Step, units: &[Unit]) -> Vec<Step> {
         step.follow_up.iter_mut().for_each(|follow_up| follow_up.wording.button.clear());
     }
     steps.extend((last_chapter > chapter_count).then(|| placeholder(Some(first_chapter.max(chapter_count + 1)))));
-    steps.into_iter().map(|step| Step { lesson_title: Some(unit.wording.title.clone()), ..step }).collect()
+    steps.into_iter().map(|step| Step { lesson_title: Some(lesson.title.clone()), ..step }).collect()
 }
 
 /// Converts a moment with the author's note, question or goal. `None` if its link is invalid.

@@ -5,15 +5,22 @@ use super::step::{Origin, Prompt, Step};
 use super::{Course, Ordering, Source, Stage};
 use crate::lesson::challenge::Attempt;
 use crate::lesson::majorities::Majorities;
-use crate::lesson::unit::Unit;
-use crate::lesson::{Lesson, LessonStart, LessonWording, Question};
+use crate::lesson::{Chapter, Lesson, LessonStart, Question, Timing, Variant};
 use crate::session::{Condition, Session};
 
 impl Course {
-    /// Starts a lesson. `None` if its files do not match, or it has no such chapter or variant.
+    /// Starts a lesson. Each chapter becomes a step, and the challenge becomes the last one. `None` if the lesson has no
+    /// such chapter or variant.
     #[must_use]
-    pub fn new(lesson: Lesson, wording: LessonWording, start: LessonStart) -> Option<Self> {
-        Self::of_unit((lesson, wording).into(), start)
+    pub fn new(lesson: &Lesson, start: LessonStart) -> Option<Self> {
+        let steps = match &lesson.story {
+            // The story, in which the student invents Raft, has its own format and only one variant.
+            Some(story) if start.variant == 0 => super::story::steps(story),
+            Some(_) => return None,
+            None => lesson_steps(lesson, start.variant)?,
+        };
+        let source = Source::Lesson { name: lesson.name.clone(), next_lesson: lesson.next.clone() };
+        Self::of_steps(source, lesson.title.clone(), steps, start)
     }
 
     pub(super) fn of_steps(source: Source, title: String, steps: Vec<Step>, start: LessonStart) -> Option<Self> {
@@ -38,96 +45,6 @@ impl Course {
         })
     }
 
-    /// Like [`new`](Self::new), for a complete lesson. Each chapter becomes a step with its follow-up and narration,
-    /// and the challenge becomes the last step.
-    #[doc(hidden)]
-    pub fn of_unit(unit: Unit, start: LessonStart) -> Option<Self> {
-        if let Some(story) = &unit.story {
-            let source = Source::Lesson { name: unit.lesson.name, next_lesson: unit.lesson.next };
-            // The story, in which the student invents Raft, has its own format and only one variant.
-            return Self::of_steps(source, unit.wording.title, super::story::steps(story), start)
-                .filter(|_| start.variant == 0);
-        }
-        let Unit {
-            lesson: Lesson { name, next, chapters, variants, .. },
-            wording,
-            challenge,
-            notes,
-            corrections,
-            follow_ups,
-            exercises,
-            groups,
-            beats,
-            beat_wordings,
-            ..
-        } = unit;
-        // A variant is the lesson recorded with one seed. Its `places` are the positions at which each chapter starts
-        // and is answered.
-        let is_consistent = chapters.len() == wording.chapters.len()
-            && variants.iter().all(|variant| variant.places.len() == chapters.len() && !variant.runs.is_empty());
-        let variant = variants.get(start.variant).filter(|_| is_consistent)?;
-        let mut corrections = corrections.into_iter();
-        let chapters = chapters.into_iter().zip(wording.chapters).zip(&variant.places);
-        let steps = chapters.map(|((chapter, wording), &(position, answer_position))| Step {
-            run_link: variant.runs.get(chapter.run).cloned().unwrap_or_default(),
-            next_run_link: variant.runs.get(chapter.run + 1).cloned().unwrap_or_default(),
-            position,
-            answer_position,
-            highlighted_nodes: chapter.looks_at,
-            wording,
-            prompt: match chapter.asks {
-                None => Prompt::Read,
-                Some(Question::Node(condition)) => Prompt::Node(condition),
-                // Without conditions, the chapter's corrections tell which choice is right. They are only peeked at
-                // here, and taken below.
-                Some(Question::Choices(conditions)) if conditions.is_empty() => {
-                    Prompt::authored(corrections.as_slice().first().map_or(&[], Vec::as_slice))
-                }
-                Some(Question::Choices(conditions)) => Prompt::Choices(conditions),
-                Some(Question::Task(conditions)) => Prompt::Task(conditions),
-            },
-            corrections: corrections.next().unwrap_or_default(),
-            ..Step::default()
-        });
-        let challenge = challenge.map(|challenge| Step {
-            wording: notes.challenge.as_chapter(),
-            prompt: Prompt::Challenge(Box::new(Attempt::new(challenge, start.variant))),
-            ..Step::default()
-        });
-        let with_origin =
-            |(index, step)| Step { origin: Origin::Chapter(name.clone(), index), notes: notes.clone(), ..step };
-        let mut steps: Vec<Step> = steps.chain(challenge).enumerate().map(with_origin).collect();
-        for (step, follow_up) in steps.iter_mut().zip(follow_ups) {
-            if let Some(follow_up) = follow_up {
-                step.add_follow_up(follow_up);
-            }
-        }
-        for (step, exercise) in steps.iter_mut().zip(exercises) {
-            if let Some(exercise) = exercise {
-                step.add_exercise(exercise, start.variant);
-            }
-        }
-        // In the lesson on majorities, the first chapters ask the student to select a group of nodes.
-        for (step, group) in steps.iter_mut().zip(groups) {
-            step.prompt = Prompt::Group(group);
-        }
-        // Beats tie each sentence to an event of the run. A follow-up with a beat of its own is asked at that event.
-        // Any other keeps the marks and the labels of the sentence before it.
-        let beats = beats.into_iter().nth(start.variant).unwrap_or_default();
-        for (step, (beats, wording)) in steps.iter_mut().zip(beats.into_iter().zip(beat_wordings)) {
-            if let Some(follow_up) = step.follow_up.as_deref_mut().filter(|follow_up| !follow_up.is_challenge()) {
-                let last_beat = beats.answer.last().or_else(|| beats.opening.last());
-                let kept_beat = last_beat.filter(|beat| beat.position == follow_up.position);
-                if let Some(beat) = beats.follow_up.as_ref().or(kept_beat) {
-                    follow_up.ask_at(beat);
-                }
-            }
-            (step.beats, step.beat_wording) = (beats, wording);
-        }
-        steps.iter_mut().for_each(Step::fill_role_placeholders);
-        Self::of_steps(Source::Lesson { name, next_lesson: next }, wording.title, steps, start)
-    }
-
     /// A single task that starts at the current moment of a run.
     #[doc(hidden)]
     pub fn of_goal(session: &Session, goal: Condition, title: String) -> Option<Self> {
@@ -136,22 +53,10 @@ impl Course {
         Self::of_steps(Source::Goal, title, vec![step], LessonStart::default())
     }
 
-    /// Replaces the text, unless the translation has a different number of chapters.
-    pub fn translate(&mut self, wording: &LessonWording) {
-        if wording.chapters.len() == self.steps.len() {
-            self.title.clone_from(&wording.title);
-            self.steps.iter_mut().zip(&wording.chapters).for_each(|(step, wording)| step.wording.clone_from(wording));
-        }
-    }
-
-    /// Like [`translate`](Self::translate), with the corrections and the text of the challenge.
-    #[doc(hidden)]
-    pub fn translate_unit(&mut self, unit: &Unit) {
-        let Some(translated_course) = Self::of_unit(unit.clone(), self.start()) else { return };
-        // The translation must have as many chapters. The challenge is not counted, because a lesson that `new` has
-        // started lacks it.
-        if unit.story.is_some()
-            || unit.wording.chapters.len() == self.steps.iter().filter(|step| !step.is_challenge()).count()
+    /// Takes the text from the same lesson in another language, unless that has a different number of chapters.
+    pub fn translate(&mut self, lesson: &Lesson) {
+        if let Some(translated_course) = Self::new(lesson, self.start())
+            && translated_course.steps.len() == self.steps.len()
         {
             self.adopt_text(translated_course);
         }
@@ -165,7 +70,64 @@ impl Course {
     }
 }
 
+/// The steps of one variant of a lesson. `None` if there is no such variant.
+fn lesson_steps(lesson: &Lesson, variant_index: usize) -> Option<Vec<Step>> {
+    let variant = lesson.variants.get(variant_index)?;
+    let blank_step = |index| Step {
+        origin: Origin::Chapter(lesson.name.clone(), index),
+        notes: lesson.notes.clone(),
+        ..Step::default()
+    };
+    let mut steps = Vec::new();
+    for (index, chapter) in lesson.chapters.iter().enumerate() {
+        steps.push(blank_step(index).with_chapter(chapter, variant, variant_index));
+    }
+    if let Some(challenge) = &lesson.challenge {
+        let mut step = Step {
+            wording: lesson.notes.challenge.as_chapter(),
+            prompt: Prompt::Challenge(Box::new(Attempt::new(challenge.clone(), variant_index))),
+            ..blank_step(steps.len())
+        };
+        step.fill_role_placeholders();
+        steps.push(step);
+    }
+    Some(steps)
+}
+
 impl Step {
+    /// Fills in a chapter, with its narration and its follow-up question or exercise.
+    fn with_chapter(self, chapter: &Chapter, variant: &Variant, variant_index: usize) -> Self {
+        let Timing { position, answer_position, beats } = chapter.timings[variant_index].clone();
+        let prompt = match chapter.question.clone() {
+            None => Prompt::Read,
+            Some(Question::Node(condition)) => Prompt::Node(condition),
+            Some(Question::Choices(conditions)) if conditions.is_empty() => {
+                Prompt::authored(&chapter.wording.corrections)
+            }
+            Some(Question::Choices(conditions)) => Prompt::Choices(conditions),
+            Some(Question::Task(conditions)) => Prompt::Task(conditions),
+            Some(Question::Majority(group)) => Prompt::Group(group),
+        };
+        let mut step = Self {
+            run_link: variant.runs.get(chapter.run).cloned().unwrap_or_default(),
+            next_run_link: variant.runs.get(chapter.run + 1).cloned().unwrap_or_default(),
+            position,
+            answer_position,
+            highlighted_nodes: chapter.highlighted_nodes.clone(),
+            wording: chapter.wording.clone(),
+            prompt,
+            ..self
+        };
+        if let Some(follow_up) = &chapter.follow_up {
+            step.add_follow_up(follow_up.clone(), &beats);
+        }
+        if let Some(exercise) = &chapter.exercise {
+            step.add_exercise(exercise.clone(), variant_index);
+        }
+        // The follow-up is a copy of the step that must not repeat its narration, so the beats are added last.
+        Self { beats, beat_wording: chapter.beat_wording.clone(), ..step }
+    }
+
     /// Takes the text from the same step in another language, and keeps the student's progress.
     fn adopt_text(&mut self, mut translated_step: Self) {
         let mut follow_up = self.follow_up.take();
@@ -192,26 +154,28 @@ impl Step {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::lesson::{StudentResponse, unit};
+    use crate::lesson::StudentResponse;
 
     #[test]
     fn a_translation_replaces_all_text_and_keeps_the_answers_and_the_attempt() {
-        let files = [
-            include_str!("../../../../../locales/en/first-lesson.json"),
-            include_str!("../../../../../locales/zh/first-lesson.json"),
-        ];
-        let [english, chinese] = files.map(|text| unit::first(text).unwrap());
-        let play_to_challenge = |unit: &Unit| {
-            let mut course = Course::of_unit(unit.clone(), LessonStart::default()).unwrap();
+        let read = |stem| {
+            std::fs::read_to_string(format!("{}/../../lessons/{stem}.json", env!("CARGO_MANIFEST_DIR"))).unwrap()
+        };
+        let [english, chinese] = ["en", "zh"].map(|code| {
+            let lessons = Lesson::read_all(&read("all"), &read(code)).unwrap();
+            lessons.into_iter().find(|lesson| lesson.name == "who-leads").unwrap()
+        });
+        let play_to_challenge = |lesson: &Lesson| {
+            let mut course = Course::new(lesson, LessonStart::default()).unwrap();
             course.guess(StudentResponse::ShowMe);
             while course.go_on() {}
             course.attempt_mut().unwrap().retry();
             course.prepare_challenge();
             course
         };
-        assert_ne!(english.corrections, chinese.corrections);
+        assert_ne!(english.chapters[0].wording.corrections, chinese.chapters[0].wording.corrections);
         let mut course = play_to_challenge(&english);
-        course.translate_unit(&chinese);
+        course.translate(&chinese);
         assert_eq!(course, play_to_challenge(&chinese));
     }
 }

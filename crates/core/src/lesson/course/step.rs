@@ -5,8 +5,7 @@ use crate::lesson::beat::{BeatWording, Beats};
 use crate::lesson::challenge::Attempt;
 use crate::lesson::majorities::Group;
 use crate::lesson::story::Story;
-use crate::lesson::unit::Notes;
-use crate::lesson::{ChapterWording, replay, walkthrough};
+use crate::lesson::{ChapterWording, Notes, replay, walkthrough};
 use crate::raft::ReplicaId;
 use crate::session::{Condition, Session};
 use std::sync::Arc;
@@ -96,8 +95,6 @@ pub(super) struct Step {
     /// In the story, each choice can play a run of its own. These are the narrations of those runs, and the chosen one
     /// replaces `beats` and `beat_wording`.
     pub choice_narrations: Vec<(Beats, BeatWording)>,
-    /// Why each choice is wrong.
-    pub corrections: Vec<String>,
     pub prompt: Prompt,
     /// The student's latest response.
     pub response: Option<StudentResponse>,

@@ -31,11 +31,12 @@ pub use receipt::{
 pub(super) use text::plain_narration;
 pub use text::{ChapterText, FigureBox, FigureRule, RetestText, Text, TrialText};
 
+use super::Lesson;
 use super::beat::Beat;
 use super::challenge::Challenge;
-use super::{Lesson, LessonWording};
 use crate::session::Session;
 use serde::{Deserialize, Serialize};
+use std::sync::Arc;
 
 /// The id of the story among the lessons.
 pub const NAME: &str = "invent-raft";
@@ -180,23 +181,27 @@ impl Story {
     pub fn start_of(&self, part_index: usize) -> usize {
         self.chapters.partition_point(|chapter| chapter.part < part_index)
     }
+}
 
-    /// The story as a lesson that belongs to no section of the list.
-    pub(super) fn as_lesson(&self) -> (Lesson, LessonWording) {
-        let (minutes, next_lesson) = if self.is_tour() { (3, NAME) } else { (25, "who-leads") };
-        let lesson = Lesson {
-            name: self.name.to_owned(),
-            // `path` is the index of the section, and `still` is the run for the thumbnail.
-            path: usize::MAX,
-            minutes,
-            still: self.chapters[0].clip.run.clone(),
-            next: next_lesson.to_owned(),
-            chapters: vec![super::Chapter::default(); self.chapters.len()],
-            variants: Vec::new(),
+impl From<Story> for Lesson {
+    fn from(story: Story) -> Self {
+        let (minutes, next) = if story.is_tour() { (3, NAME) } else { (25, "who-leads") };
+        let text_only = |chapter: &Chapter| super::Chapter {
+            wording: story.text_of(chapter).to_wording(chapter.correct_trial()),
+            ..super::Chapter::default()
         };
-        let chapters =
-            self.chapters.iter().map(|chapter| self.text_of(chapter).to_wording(chapter.correct_trial())).collect();
-        let wording = LessonWording { title: self.text.title.clone(), found_by: self.text.found_by.clone(), chapters };
-        (lesson, wording)
+        Self {
+            name: story.name.to_owned(),
+            title: story.text.title.clone(),
+            keywords: story.text.found_by.clone(),
+            // It is listed under no heading.
+            topic: usize::MAX,
+            minutes,
+            thumbnail_link: story.chapters[0].clip.run.clone(),
+            next: next.to_owned(),
+            chapters: story.chapters.iter().map(text_only).collect(),
+            story: Some(Arc::new(story)),
+            ..Self::default()
+        }
     }
 }

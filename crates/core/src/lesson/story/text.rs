@@ -108,7 +108,7 @@ impl ChapterText {
             asks: self.asks.clone(),
             choices: self.choices.iter().chain(self.trials.iter().map(|trial| &trial.choice)).cloned().collect(),
             then: plain_narration(answer_narration),
-            button: String::new(),
+            ..ChapterWording::default()
         }
     }
 }

@@ -187,7 +187,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use raftwerk::lesson::Variant;
+    use raftwerk::lesson::replay;
 
     /// The fourth chapter of release 1.4, in which the voters had already voted in the candidate's term.
     const RELEASED_RUN: &str = "1.AAEDAQQAoJwBAcC4AgKIJw8AAAUBAgQFAQEBAQAAAQEBAQEBAAABAQEBAQEAAAEBAQEBAQAAAQEBAQEBAAABAQUTABEBAgIBCQEBAQEBCAcKBQEBARMAoqAXANmDBqetBQCUqxYAAKCcAQAAk9MLq_UK4rQWt8oKAACgnAETAwEAAAEXAwEDAQQBBQwBAAIBAAEAFwIBAQECAwUAAAMXBAECAQMBBAEFDAUAAwEABQABAQAYAwEAAAMDAQAABBcCAQQBBQwBAAQBAAEAAQUAGAMFAAAFAAAAE5JhfbaCxVoRvqlCiRZ6ajoZbZ8HiCKyg";
@@ -196,9 +196,8 @@ mod tests {
     fn a_run_in_which_the_candidate_loses_for_another_reason_is_rejected() {
         // The positions of that chapter's question and answer in the run.
         let (question_position, answer_position) = (70, 78);
-        let released_variant = Variant { seed: 1, runs: vec![RELEASED_RUN.to_owned()], places: Vec::new() };
         let script =
-            Script { session: released_variant.at(&raftwerk::lesson::Chapter::default(), answer_position).unwrap() };
+            Script { session: replay(RELEASED_RUN, answer_position).unwrap() };
         assert_eq!(
             defeat_beats(&script, question_position).unwrap_err(),
             "node 2 decides RejectVote by OneVote, not by UpToDate"

@@ -168,10 +168,10 @@ fn a_message_becomes_a_task_that_replaces_the_election_timeout() {
 #[test]
 fn a_completed_shutdown_shows_that_its_timeout_never_ran() {
     let lessons = |path| std::fs::read_to_string(path).unwrap();
-    let all = crate::lesson::all(&lessons("lessons/all.json"), &lessons("lessons/en.json")).unwrap();
-    let (lesson, _) = all.iter().find(|(lesson, _)| lesson.name == "graceful-shutdown").unwrap();
-    for variant in &lesson.variants {
-        let session = variant.at(&lesson.chapters[0], variant.places[0].1.unwrap()).unwrap();
+    let all = crate::lesson::Lesson::read_all(&lessons("lessons/all.json"), &lessons("lessons/en.json")).unwrap();
+    let lesson = all.iter().find(|lesson| lesson.name == "graceful-shutdown").unwrap();
+    for (variant, timing) in lesson.variants.iter().zip(&lesson.chapters[0].timings) {
+        let session = variant.at(&lesson.chapters[0], timing.answer_position.unwrap()).unwrap();
         let TaskList { cancelled, notes, .. } = list(&session, ReplicaId(0));
         assert!(cancelled.iter().any(|row| row.name == "shutdown timeout" && row.time == "never ran"));
         assert_eq!(notes, ["The graceful shutdown completed."]);
@@ -233,14 +233,14 @@ fn a_full_executor_outside_a_simulation_is_still_called_full() {
 fn every_task_that_a_lesson_names_is_in_the_picture() {
     let read = |path| std::fs::read_to_string(path).unwrap();
     let mut count = 0;
-    for unit in crate::lesson::unit::all(&read("lessons/all.json"), &read("lessons/en.json")).unwrap() {
-        for (variant, chapters) in unit.lesson.variants.iter().zip(&unit.beats) {
-            for (chapter, beats) in unit.lesson.chapters.iter().zip(chapters) {
+    for lesson in crate::lesson::Lesson::read_all(&read("lessons/all.json"), &read("lessons/en.json")).unwrap() {
+        for chapter in &lesson.chapters {
+            for (variant, crate::lesson::Timing { beats, .. }) in lesson.variants.iter().zip(&chapter.timings) {
                 for beat in beats.opening.iter().chain(&beats.answer).filter(|beat| beat.task.is_some()) {
                     let session = variant.at(chapter, beat.position).unwrap();
                     let list = &lists(&session, Focus { task: beat.task, ..focus(ReplicaId(beat.nodes[0] - 1)) })[0];
                     let rows = list.past.iter().chain(&list.waiting).chain(&list.cancelled);
-                    let context = format!("{}, seed {}: {beat:?}", unit.lesson.name, variant.seed);
+                    let context = format!("{}, seed {}: {beat:?}", lesson.name, variant.seed);
                     assert_eq!(rows.filter(|row| row.is_marked).count(), 1, "{context}");
                     count += 1;
                 }

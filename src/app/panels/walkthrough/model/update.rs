@@ -15,9 +15,8 @@ use crate::app::stage::run::model::context::RunContext;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::view_state::Overlay;
 use crate::label;
-use crate::lesson::unit::Unit;
 use crate::lesson::walkthrough::{EVENTS_MAX, STEPS_MAX, Step, Walkthrough};
-use crate::lesson::{Course, goal};
+use crate::lesson::{Course, Lesson, goal};
 
 /// Identifies the title field when keystrokes are grouped for undo. Every other field's id starts with the index of its
 /// step, which is never this high.
@@ -29,7 +28,7 @@ impl Author {
         &mut self,
         msg: AuthorMsg,
         run: RunContext<'_>,
-        lessons: &[Unit],
+        lessons: &[Lesson],
         environment: &mut dyn PageEnvironment,
     ) -> Vec<Effect> {
         let (mut draft, mut last_keystroke, mut effects) = (self.draft.clone(), None, Vec::new());
@@ -110,14 +109,14 @@ impl Author {
     }
 
     /// The selected chapter, if the selected step includes it.
-    pub(crate) fn selected_chapter(&self, lessons: &[Unit]) -> Option<u16> {
+    pub(crate) fn selected_chapter(&self, lessons: &[Lesson]) -> Option<u16> {
         let included_chapters = chapter_numbers(self.draft.steps.get(self.selected)?, lessons);
         self.selected_chapter.filter(|number| included_chapters.contains(number))
     }
 
     /// Inserts a step after the selection, and selects it. If chapter 2 of an included range 1–4 is selected, the range
     /// is split into 1–2 and 3–4 around the new step.
-    fn insert_step(&mut self, step: Step, draft: &mut Walkthrough, lessons: &[Unit]) -> Result<(), Effect> {
+    fn insert_step(&mut self, step: Step, draft: &mut Walkthrough, lessons: &[Lesson]) -> Result<(), Effect> {
         let (mut steps, index) = (draft.steps.clone(), draft.steps.len().min(self.selected + 1));
         if let Some((chapter, lesson_step)) = self.selected_chapter(lessons).zip(draft.steps.get(self.selected))
             && let Some(step_before) = with_chapters(lesson_step, lessons, |number| number <= chapter)
@@ -134,7 +133,7 @@ impl Author {
     pub(crate) fn update_chapter(
         &mut self,
         msg: ChapterMsg,
-        lessons: &[Unit],
+        lessons: &[Lesson],
         environment: &mut dyn PageEnvironment,
     ) -> Vec<Effect> {
         match msg {
@@ -152,7 +151,7 @@ impl Author {
     }
 
     /// Removes the selected chapter and selects what follows it, so that several can be deleted in a row.
-    fn delete_chapter(&mut self, lessons: &[Unit], environment: &mut dyn PageEnvironment) -> Result<(), Effect> {
+    fn delete_chapter(&mut self, lessons: &[Lesson], environment: &mut dyn PageEnvironment) -> Result<(), Effect> {
         let Some((chapter, lesson_step)) = self.selected_chapter(lessons).zip(self.draft.steps.get(self.selected))
         else {
             return Ok(());
@@ -176,7 +175,7 @@ impl Author {
         &mut self,
         msg: &DocumentMsg,
         run: RunContext<'_>,
-        lessons: &[Unit],
+        lessons: &[Lesson],
         environment: &mut dyn PageEnvironment,
     ) -> Vec<Effect> {
         match *msg {

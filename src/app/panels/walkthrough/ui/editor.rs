@@ -16,13 +16,13 @@ use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::view_state::Overlay;
 use crate::app::stage::run::ui::close_panel_button;
 use crate::label;
-use crate::lesson::unit::Unit;
+use crate::lesson::Lesson;
 use crate::lesson::walkthrough::{NOTE_MAX, STEPS_MAX, Walkthrough};
 use crate::scenario::plain;
 use yew::prelude::*;
 
 /// Names a draft in the list of drafts: by its title or else its first note, and its number of steps.
-fn draft_name(draft: &Walkthrough, lessons: &[Unit]) -> String {
+fn draft_name(draft: &Walkthrough, lessons: &[Lesson]) -> String {
     let mut title_candidates = [&draft.title].into_iter().chain(draft.steps.iter().map(|step| &step.note));
     let title = title_candidates
         .find(|text| !text.trim().is_empty())
@@ -32,7 +32,7 @@ fn draft_name(draft: &Walkthrough, lessons: &[Unit]) -> String {
 
 pub fn panel(
     author: &Author,
-    lessons: &[Unit],
+    lessons: &[Lesson],
     on_effect: &Callback<Effect>,
     send: &Callback<AuthorMsg>,
     on_chapter: &Callback<ChapterMsg>,
@@ -107,7 +107,7 @@ pub fn panel(
 }
 
 /// The buttons that add the current moment as a step and reopen the editor. `can_add` is false during a preview.
-pub fn author_bar(author: &Author, lessons: &[Unit], can_add: bool, send: &Callback<AuthorMsg>) -> Html {
+pub fn author_bar(author: &Author, lessons: &[Lesson], can_add: bool, send: &Callback<AuthorMsg>) -> Html {
     html! {
         <p class="buttons small author-bar" role="group" aria-label={label!("walkthrough")}>
             if can_add {

@@ -10,7 +10,7 @@ use crate::app::common::ui::number_field::input_value;
 use crate::app::panels::walkthrough::model::editor::AuthorMsg;
 use crate::app::stage::run::model::effect::Effect;
 use crate::label;
-use crate::lesson::unit::Unit;
+use crate::lesson::Lesson;
 use crate::lesson::walkthrough::{CHOICES_MAX, Step, StepError};
 use yew::prelude::*;
 
@@ -30,7 +30,7 @@ pub(super) fn step_form(
     (step_index, displayed_number): (usize, usize),
     step: &Step,
     step_count: usize,
-    lessons: &[Unit],
+    lessons: &[Lesson],
     send: &Callback<AuthorMsg>,
     on_effect: &Callback<Effect>,
 ) -> Html {

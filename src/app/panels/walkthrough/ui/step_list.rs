@@ -2,7 +2,7 @@
 //! it.
 //!
 //! Steps are numbered as they will be when played, so an included lesson takes one number for each chapter. [`Author`]
-//! is the state of the editor, and a [`Unit`] is a lesson with its text.
+//! is the state of the editor.
 
 use super::lesson::chapter_names;
 use super::step_form::{error_message, step_form};
@@ -14,14 +14,14 @@ use crate::app::panels::walkthrough::model::editor::{Author, AuthorMsg};
 use crate::app::panels::walkthrough::model::lessons::included_lesson;
 use crate::app::stage::run::model::effect::Effect;
 use crate::label;
-use crate::lesson::unit::Unit;
+use crate::lesson::Lesson;
 use crate::lesson::walkthrough::Step;
 use crate::scenario::plain;
 use yew::prelude::*;
 
 pub struct StepList<'a> {
     pub author: &'a Author,
-    pub lessons: &'a [Unit],
+    pub lessons: &'a [Lesson],
     pub on_effect: &'a Callback<Effect>,
     pub send: &'a Callback<AuthorMsg>,
     pub on_chapter: &'a Callback<ChapterMsg>,
@@ -41,7 +41,7 @@ impl StepList<'_> {
     fn step_item(&self, step_index: usize, step: &Step, first_number: usize) -> Html {
         let Self { author, lessons, send, .. } = *self;
         let is_selected = step_index == author.selected && author.selected_chapter(lessons).is_none();
-        let unit = included_lesson(step, lessons);
+        let lesson = included_lesson(step, lessons);
         let text = if step.is_lesson() { &step.lesson } else { &step.note };
         let time_text = step.run().map(|run| language().time(run.playhead_us)).unwrap_or_default();
         let step_count = author.draft.steps.len();
@@ -52,8 +52,8 @@ impl StepList<'_> {
                     current={is_selected.then_some("step")}
                     onclick={click_handler(AuthorMsg::Select(step_index), send)}
                 >
-                    if let Some(unit) = unit {
-                        <span class="lesson-title">{ unit.wording.title.clone() }</span>
+                    if let Some(lesson) = lesson {
+                        <span class="lesson-title">{ lesson.title.clone() }</span>
                         { " " }
                         <small>{ label!("author-lesson") }</small>
                     } else {
@@ -68,15 +68,15 @@ impl StepList<'_> {
                 if is_selected {
                     { step_form((step_index, first_number), step, step_count, lessons, send, self.on_effect) }
                 }
-                if let Some(unit) = unit {
-                    <ol class="included">{ self.chapter_items(step_index, step, unit, first_number) }</ol>
+                if let Some(lesson) = lesson {
+                    <ol class="included">{ self.chapter_items(step_index, step, lesson, first_number) }</ol>
                 }
             </li>
         }
     }
 
-    fn chapter_items(&self, index: usize, step: &Step, unit: &Unit, first_number: usize) -> Html {
-        let names_of_chapters = chapter_names(unit);
+    fn chapter_items(&self, index: usize, step: &Step, lesson: &Lesson, first_number: usize) -> Html {
+        let names_of_chapters = chapter_names(lesson);
         let selected_chapter = self.author.selected_chapter(self.lessons).filter(|_| index == self.author.selected);
         let chapter_item = |(step_number, chapter_number): (usize, u16)| {
             let name =

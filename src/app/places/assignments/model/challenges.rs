@@ -9,8 +9,8 @@ use super::student_id::StudentId;
 use super::submission::hex;
 use crate::app::common::model::environment::PageEnvironment;
 use crate::app::places::assignments::model::help;
+use crate::lesson::Lesson;
 use crate::lesson::challenge::Outcome;
-use crate::lesson::unit::Unit;
 use crate::scenario::Run;
 use crate::text::Failure;
 
@@ -139,14 +139,15 @@ pub fn solution_links(
 }
 
 /// The lesson whose challenge has this [key](challenge_key).
-pub fn challenge_unit(key: u32, units: &[Unit]) -> Option<&Unit> {
-    units.iter().find(|unit| challenge_key(&unit.lesson.name) == key)
+pub fn challenge_lesson(key: u32, lessons: &[Lesson]) -> Option<&Lesson> {
+    lessons.iter().find(|lesson| challenge_key(&lesson.name) == key)
 }
 
 /// Grades the solution in `link` for the assignment's challenge at `index`. The link's seed identifies the starting
 /// situation, in which its actions are replayed.
-pub fn is_solved(assignment: &Assignment, index: usize, link: &str, units: &[Unit]) -> bool {
-    let challenge = challenge_unit(assignment.challenge_keys()[index], units).and_then(|unit| unit.challenge.as_ref());
+pub fn is_solved(assignment: &Assignment, index: usize, link: &str, lessons: &[Lesson]) -> bool {
+    let challenge =
+        challenge_lesson(assignment.challenge_keys()[index], lessons).and_then(|lesson| lesson.challenge.as_ref());
     let Some((challenge, run)) = challenge.zip(Run::from_link(link).ok().flatten()) else { return false };
     let situations = challenge.cases_and_seeds(/* ignores_cases */ !assignment.is_varied());
     let situation = situations.into_iter().find(|&(_, seed)| seed == run.seed);

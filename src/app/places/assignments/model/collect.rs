@@ -8,7 +8,7 @@ use super::assignment::Assignment;
 use super::collection::{Collection, Content};
 use super::submission::Submission;
 use crate::app::common::model::environment::PageEnvironment;
-use crate::lesson::unit::Unit;
+use crate::lesson::Lesson;
 
 #[derive(Clone, Debug)]
 pub enum CollectMsg {
@@ -53,7 +53,7 @@ impl CollectPage {
         }
     }
 
-    pub fn update(&mut self, msg: CollectMsg, units: &[Unit], environment: &mut dyn PageEnvironment) {
+    pub fn update(&mut self, msg: CollectMsg, lessons: &[Lesson], environment: &mut dyn PageEnvironment) {
         match msg {
             CollectMsg::Text(text) => self.text = text,
             CollectMsg::Submitted => self.submitted_text = Some(self.text.clone()),
@@ -74,7 +74,7 @@ impl CollectPage {
             }
             CollectMsg::Grade(budget_ms) => {
                 let deadline_ms = environment.date_ms().map(|now_ms| now_ms + budget_ms);
-                while self.collection.grade_next(units) && environment.date_ms() <= deadline_ms {}
+                while self.collection.grade_next(lessons) && environment.date_ms() <= deadline_ms {}
             }
         }
     }

@@ -12,7 +12,7 @@ use super::student_id::StudentId;
 use super::submission::{Submission, Unreadable, student_id_in};
 use crate::app::common::model::environment::PageEnvironment;
 use crate::label;
-use crate::lesson::unit::Unit;
+use crate::lesson::Lesson;
 use crate::practice::Mark;
 use crate::scenario::plain;
 use std::collections::BTreeMap;
@@ -315,7 +315,7 @@ impl Collection {
     }
 
     /// Grades one problem or challenge. False if none is left.
-    pub fn grade_next(&mut self, units: &[Unit]) -> bool {
+    pub fn grade_next(&mut self, lessons: &[Lesson]) -> bool {
         let task_count = self.assignment.task_count();
         let ungraded_entry =
             self.entries.iter_mut().find(|entry| entry.is_scored() && entry.graded_count() < task_count);
@@ -328,7 +328,7 @@ impl Collection {
                 &self.assignment,
                 challenge_grades.len(),
                 &submission.solution_links[challenge_grades.len()],
-                units,
+                lessons,
             ));
             return true;
         }

@@ -6,7 +6,7 @@ use super::create::{CreateForm, CreateMsg};
 use super::pages::{AssignmentPage, remember_assignment};
 use super::solve::{SolveMsg, SolvePage};
 use crate::app::common::model::environment::PageEnvironment;
-use crate::lesson::unit::Unit;
+use crate::lesson::Lesson;
 use std::collections::BTreeMap;
 
 #[derive(Clone, Debug)]
@@ -52,7 +52,7 @@ impl Assignments {
         &mut self,
         msg: AssignmentMsg,
         page: &AssignmentPage,
-        units: &[Unit],
+        lessons: &[Lesson],
         environment: &mut dyn PageEnvironment,
     ) -> Option<AssignmentPage> {
         match (msg, page) {
@@ -61,7 +61,7 @@ impl Assignments {
                 self.solve_pages.get_mut(&assignment.code_digits())?.update(msg, *assignment, environment);
             }
             (AssignmentMsg::Collect(msg), AssignmentPage::Collect(assignment, _)) => {
-                self.collect_pages.get_mut(&assignment.code_digits())?.update(msg, units, environment);
+                self.collect_pages.get_mut(&assignment.code_digits())?.update(msg, lessons, environment);
             }
             (AssignmentMsg::StorageChanged, AssignmentPage::Solve(assignment, _)) => {
                 self.solve_pages.get_mut(&assignment.code_digits())?.work.as_mut()?.synchronise(environment);
@@ -74,14 +74,14 @@ impl Assignments {
         None
     }
 
-    /// Whether the page has ungraded results, and any lessons (`units`) that define its challenges have loaded.
-    pub fn can_grade(&self, page: &AssignmentPage, units: &[Unit]) -> bool {
+    /// Whether the page has ungraded results, and any lessons that define its challenges have loaded.
+    pub fn can_grade(&self, page: &AssignmentPage, lessons: &[Lesson]) -> bool {
         let AssignmentPage::Collect(assignment, _) = page else { return false };
         let (graded_count, result_count) = self
             .collect_pages
             .get(&assignment.code_digits())
             .map_or((0, 0), |collect_page| collect_page.collection.progress());
-        graded_count < result_count && (page.challenge_keys().is_empty() || !units.is_empty())
+        graded_count < result_count && (page.challenge_keys().is_empty() || !lessons.is_empty())
     }
 
     /// Whether closing the tab would lose answers or results, because the storage rejected them.

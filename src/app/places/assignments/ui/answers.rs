@@ -4,7 +4,7 @@
 use crate::app::common::model::route::Subject;
 use crate::app::common::ui::address;
 use crate::app::places::assignments::model::assignment::{Assignment, generate_problem};
-use crate::app::places::assignments::model::challenges::{challenge_unit, is_solved};
+use crate::app::places::assignments::model::challenges::{challenge_lesson, is_solved};
 use crate::app::places::assignments::model::help::HelpCounts;
 use crate::app::places::assignments::model::submission::Submission;
 use crate::app::places::assignments::model::work::StudentWork;
@@ -16,8 +16,7 @@ use crate::app::places::practice::model::{kind_question, review};
 use crate::app::places::practice::ui::exhibit::problem_figures;
 use crate::app::places::practice::ui::feedback::solution;
 use crate::label;
-use crate::lesson::LessonStart;
-use crate::lesson::unit::Unit;
+use crate::lesson::{Lesson, LessonStart};
 use yew::prelude::*;
 
 /// A row for each challenge. `href` gives its link from its lesson and its stored run.
@@ -25,18 +24,18 @@ fn challenge_list(
     assignment: &Assignment,
     solution_links: &[String],
     help: &[HelpCounts],
-    units: &[Unit],
-    href: &dyn Fn(&Unit, &str) -> Option<String>,
+    lessons: &[Lesson],
+    href: &dyn Fn(&Lesson, &str) -> Option<String>,
 ) -> Html {
     let challenge_row = |(index, solution_link): (usize, &String)| {
-        let unit = challenge_unit(assignment.challenge_keys()[index], units)?;
+        let lesson = challenge_lesson(assignment.challenge_keys()[index], lessons)?;
         let status_label_id =
-            if is_solved(assignment, index, solution_link, units) { "lessons-solved" } else { "assignment-unsolved" };
+            if is_solved(assignment, index, solution_link, lessons) { "lessons-solved" } else { "assignment-unsolved" };
         let help_suffix = help.get(index).map(|counts| format!(" · {}", help_usage_text(counts))).unwrap_or_default();
-        let detail = format!("{} · {}{help_suffix}", unit.wording.title, label!(status_label_id));
+        let detail = format!("{} · {}{help_suffix}", lesson.title, label!(status_label_id));
         Some(html! {
             <li>
-                <a href={href(unit, solution_link)}>{ task_text(assignment, unit) }</a>
+                <a href={href(lesson, solution_link)}>{ task_text(assignment, lesson) }</a>
                 <small>{ detail }</small>
             </li>
         })
@@ -50,8 +49,8 @@ fn challenge_list(
 }
 
 /// Lists the student's challenges, and the rules that they got wrong, with links to the lessons that cover those rules.
-pub fn for_student(work: &StudentWork, units: &[Unit]) -> Html {
-    let href = |unit: &Unit, _: &str| challenge_link(work, unit);
+pub fn for_student(work: &StudentWork, lessons: &[Lesson]) -> Html {
+    let href = |lesson: &Lesson, _: &str| challenge_link(work, lesson);
     let mut mistake_rows = Vec::new();
     for (number, attempt) in (1_usize..).zip(&work.attempts) {
         for rule in missed_rules(&attempt.problem, attempt.complete_answer().unwrap_or_default()) {
@@ -67,7 +66,7 @@ pub fn for_student(work: &StudentWork, units: &[Unit]) -> Html {
     }
     html! {
         <>
-            { challenge_list(&work.assignment, &work.solution_links, &work.help_counts, units, &href) }
+            { challenge_list(&work.assignment, &work.solution_links, &work.help_counts, lessons, &href) }
             if !mistake_rows.is_empty() {
                 <h2>{ label!("assignment-review-lessons") }</h2>
                 <ul>{ mistake_rows }</ul>
@@ -79,7 +78,7 @@ pub fn for_student(work: &StudentWork, units: &[Unit]) -> Html {
 /// Every answer beside the solution, and a link to each run.
 pub fn submission_review(
     Submission { assignment, student_id, answers, solution_links, help_counts: help }: &Submission,
-    units: &[Unit],
+    lessons: &[Lesson],
 ) -> Html {
     let review_answer = |(index, (seed, student_answer)): (usize, (_, &Option<Vec<Vec<u64>>>))| {
         let (problem, number) = (generate_problem(seed), index + 1);
@@ -110,14 +109,14 @@ pub fn submission_review(
             </details>
         }
     };
-    let href = |_: &Unit, solution_link: &str| {
+    let href = |_: &Lesson, solution_link: &str| {
         (!solution_link.is_empty()).then(|| address::of_run(solution_link, /* is_protocol_view */ true))
     };
     html! {
         <section class="assignment-answers">
             <h2 tabindex="-1">{ label!("assignment-student", id = student_id.display_text()) }</h2>
             { for assignment.seeds(student_id).into_iter().zip(answers).enumerate().map(review_answer) }
-            { challenge_list(assignment, solution_links, help, units, &href) }
+            { challenge_list(assignment, solution_links, help, lessons, &href) }
         </section>
     }
 }

@@ -5,26 +5,25 @@ use crate::app::common::model::route::Subject;
 use crate::app::common::ui::address;
 use crate::app::common::ui::button::{Button, ButtonKind};
 use crate::app::places::assignments::model::assignment::{Assignment, ChallengeFormat, challenge_key};
-use crate::app::places::assignments::model::challenges::challenge_unit;
+use crate::app::places::assignments::model::challenges::challenge_lesson;
 use crate::app::places::assignments::model::solve::SolveMsg;
 use crate::app::places::assignments::model::work::StudentWork;
 use crate::app::places::practice::model::AnswerMsg;
 use crate::label;
-use crate::lesson::LessonStart;
-use crate::lesson::unit::Unit;
+use crate::lesson::{Lesson, LessonStart};
 use yew::prelude::*;
 
 /// The challenge's task. If its starting situation varies, this is the general wording that fits every case.
-pub fn task_text(assignment: &Assignment, unit: &Unit) -> String {
-    if assignment.is_varied() { unit.notes.template.general_task() } else { unit.notes.challenge.asks.clone() }
+pub fn task_text(assignment: &Assignment, lesson: &Lesson) -> String {
+    if assignment.is_varied() { lesson.notes.template.general_task() } else { lesson.notes.challenge.asks.clone() }
 }
 
 /// The URL of a lesson's challenge, which follows its last chapter. A hash of the student's id selects the lesson's
 /// variant.
-pub fn challenge_link(work: &StudentWork, unit: &Unit) -> Option<String> {
-    let variant = (challenge_key(work.student_id.key()) as usize).checked_rem(unit.lesson.variants.len())?;
-    let start = LessonStart { variant, chapter: unit.lesson.chapters.len(), has_class: false };
-    Some(address::of(Subject::chapter(&unit.lesson.name, start)))
+pub fn challenge_link(work: &StudentWork, lesson: &Lesson) -> Option<String> {
+    let variant = (challenge_key(work.student_id.key()) as usize).checked_rem(lesson.variants.len())?;
+    let start = LessonStart { variant, chapter: lesson.chapters.len(), has_class: false };
+    Some(address::of(Subject::chapter(&lesson.name, start)))
 }
 
 /// Says how many hints and solutions the student has used, and how many attempts failed, if that was recorded.
@@ -45,10 +44,10 @@ pub fn challenge_problem(
     challenge_index: usize,
     caption: String,
     next_label: String,
-    units: &[Unit],
+    lessons: &[Lesson],
     send: &Callback<SolveMsg>,
 ) -> Html {
-    let Some(unit) = challenge_unit(work.assignment.challenge_keys()[challenge_index], units) else {
+    let Some(lesson) = challenge_lesson(work.assignment.challenge_keys()[challenge_index], lessons) else {
         return Html::default();
     };
     let is_unsolved = work.solution_links[challenge_index].is_empty();
@@ -67,8 +66,8 @@ pub fn challenge_problem(
                 { " · " }
                 { label!(if is_unsolved { "assignment-unsolved" } else { "lessons-solved" }) }
             </p>
-            <h1 tabindex="-1">{ task_text(&work.assignment, unit) }</h1>
-            <p>{ label!("assignment-challenge-about", lesson = unit.wording.title.clone()) }</p>
+            <h1 tabindex="-1">{ task_text(&work.assignment, lesson) }</h1>
+            <p>{ label!("assignment-challenge-about", lesson = lesson.title.clone()) }</p>
             if let Some(help_counts) = work.help_counts.get(challenge_index) {
                 <p class="note">
                     { label!("name-sentences", first = recording_note, second = help_usage_text(help_counts)) }
@@ -78,7 +77,7 @@ pub fn challenge_problem(
                 class="do"
             >
                 if is_unsolved {
-                    <Button kind={ButtonKind::Primary} href={challenge_link(work, unit)}>
+                    <Button kind={ButtonKind::Primary} href={challenge_link(work, lesson)}>
                         { label!("challenge-start") }
                     </Button>
                 }

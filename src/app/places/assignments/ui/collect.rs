@@ -15,7 +15,7 @@ use crate::app::places::assignments::model::collect::{CollectMsg, CollectPage};
 use crate::app::places::assignments::model::pages::{AssignmentPage, default_title, heading};
 use crate::app::places::assignments::model::report::Report;
 use crate::label;
-use crate::lesson::unit::Unit;
+use crate::lesson::Lesson;
 use yew::prelude::*;
 
 fn grades_section(collect_page: &CollectPage, send: &Callback<CollectMsg>) -> Html {
@@ -33,7 +33,7 @@ fn grades_section(collect_page: &CollectPage, send: &Callback<CollectMsg>) -> Ht
     tables(&Report::new(&collect_page.collection), &collect_page.collection.assignment.serial(), &on_remove, &on_open)
 }
 
-pub fn collect(collect_page: &CollectPage, title: &str, units: &[Unit], send: &Callback<CollectMsg>) -> Html {
+pub fn collect(collect_page: &CollectPage, title: &str, lessons: &[Lesson], send: &Callback<CollectMsg>) -> Html {
     let assignment = &collect_page.collection.assignment;
     let link = address::shared(&Subject::from(AssignmentPage::Solve(*assignment, title.to_owned())).into());
     let (pasted_text, submit) = (collect_page.text.clone(), send.clone());
@@ -108,7 +108,7 @@ pub fn collect(collect_page: &CollectPage, title: &str, units: &[Unit], send: &C
                 </div>
             </div>
             { grades_section(collect_page, send) }
-            { for collect_page.shown_submission.as_ref().map(|submission| submission_review(submission, units)) }
+            { for collect_page.shown_submission.as_ref().map(|submission| submission_review(submission, lessons)) }
         </main>
     }
 }

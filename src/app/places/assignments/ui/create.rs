@@ -9,11 +9,11 @@ use crate::app::places::assignments::model::create::{CreateForm, CreateMsg};
 use crate::app::places::assignments::model::pages::{AssignmentPage, TITLE_MAX, heading, remembered_assignments};
 use crate::app::places::practice::model::{kind_name, kind_question};
 use crate::label;
-use crate::lesson::unit::Unit;
+use crate::lesson::Lesson;
 use crate::practice::Kind;
 use yew::prelude::*;
 
-pub fn creation_page(form: &CreateForm, units: &[Unit], send: &Callback<CreateMsg>) -> Html {
+pub fn creation_page(form: &CreateForm, lessons: &[Lesson], send: &Callback<CreateMsg>) -> Html {
     let onsubmit = send.reform(|event: SubmitEvent| {
         event.prevent_default();
         CreateMsg::Submit
@@ -34,8 +34,8 @@ pub fn creation_page(form: &CreateForm, units: &[Unit], send: &Callback<CreateMs
             </label>
         }
     };
-    let challenge_checkbox = |unit: &Unit| {
-        let key = challenge_key(&unit.lesson.name);
+    let challenge_checkbox = |lesson: &Lesson| {
+        let key = challenge_key(&lesson.name);
         html! {
             <label>
                 <input
@@ -44,8 +44,8 @@ pub fn creation_page(form: &CreateForm, units: &[Unit], send: &Callback<CreateMs
                     onchange={send.reform(move |_| CreateMsg::ToggleChallenge(key))}
                 />
                 <span>
-                    { unit.wording.title.clone() }
-                    <small>{ unit.notes.template.general_task() }</small>
+                    { lesson.title.clone() }
+                    <small>{ lesson.notes.template.general_task() }</small>
                 </span>
             </label>
         }
@@ -84,8 +84,8 @@ pub fn creation_page(form: &CreateForm, units: &[Unit], send: &Callback<CreateMs
                     <summary>
                         { format!("{} ({})", label!("assignment-challenges"), form.challenge_keys.len()) }
                     </summary>
-                    { for units.iter()
-                        .filter(|unit| unit.challenge.is_some() && unit.is_listed())
+                    { for lessons.iter()
+                        .filter(|lesson| lesson.challenge.is_some() && lesson.is_listed())
                         .map(challenge_checkbox) }
                 </details>
                 if let Some(error) = error.filter(|_| form.shows_error) {

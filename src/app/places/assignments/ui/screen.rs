@@ -3,7 +3,7 @@
 use super::collect::collect;
 use super::create::creation_page;
 use super::solve::solve;
-use crate::app::places::assignments::model::challenges::challenge_unit;
+use crate::app::places::assignments::model::challenges::challenge_lesson;
 use crate::app::places::assignments::model::collect::CollectMsg;
 use crate::app::places::assignments::model::pages::AssignmentPage;
 use crate::app::places::assignments::model::solve::SolveMsg;
@@ -11,7 +11,7 @@ use crate::app::places::assignments::model::state::{AssignmentMsg, Assignments};
 use crate::app::places::practice::model::AnswerMsg;
 use crate::app::places::practice::ui::screen::FEEDBACK_SELECTOR;
 use crate::label;
-use crate::lesson::unit::Unit;
+use crate::lesson::Lesson;
 use yew::prelude::*;
 
 /// Renders the page for creating, solving or collecting an assignment. `is_loading` says that the lessons, which define
@@ -19,11 +19,11 @@ use yew::prelude::*;
 pub fn assignment_page(
     assignments: &Assignments,
     page: &AssignmentPage,
-    units: &[Unit],
+    lessons: &[Lesson],
     is_loading: bool,
     send: &Callback<AssignmentMsg>,
 ) -> Html {
-    if !page.challenge_keys().is_empty() && units.is_empty() {
+    if !page.challenge_keys().is_empty() && lessons.is_empty() {
         return html! {
             <main>
                 if !is_loading {
@@ -33,21 +33,21 @@ pub fn assignment_page(
         };
     }
     let content = match page {
-        AssignmentPage::Create => creation_page(&assignments.create_form, units, &send.reform(AssignmentMsg::Create)),
+        AssignmentPage::Create => creation_page(&assignments.create_form, lessons, &send.reform(AssignmentMsg::Create)),
         AssignmentPage::Solve(assignment, title) => {
             let solve_page = &assignments.solve_pages[&assignment.code_digits()];
-            solve(solve_page, assignment, title, units, &send.reform(AssignmentMsg::Solve))
+            solve(solve_page, assignment, title, lessons, &send.reform(AssignmentMsg::Solve))
         }
         AssignmentPage::Collect(assignment, title) => collect(
             &assignments.collect_pages[&assignment.code_digits()],
             title,
-            units,
+            lessons,
             &send.reform(AssignmentMsg::Collect),
         ),
     };
     html! {
         <>
-            if page.challenge_keys().iter().any(|&key| challenge_unit(key, units).is_none()) {
+            if page.challenge_keys().iter().any(|&key| challenge_lesson(key, lessons).is_none()) {
                 <p class="wrong" role="alert">{ label!("assignment-unknown-challenge") }</p>
             }
             { content }

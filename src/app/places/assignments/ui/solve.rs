@@ -16,18 +16,18 @@ use crate::app::places::assignments::ui::challenge::challenge_problem;
 use crate::app::places::practice::ui::exercise::exercise;
 use crate::app::places::practice::ui::feedback::next_button;
 use crate::label;
-use crate::lesson::unit::Unit;
+use crate::lesson::Lesson;
 use yew::prelude::*;
 
 /// The score and the text to hand in. The page links to the challenges, so any click or focus sends
 /// [`SolveMsg::ClaimChallenges`], which makes their solutions count for this student.
-fn result_page(work: &StudentWork, units: &[Unit], send: &Callback<SolveMsg>) -> Html {
+fn result_page(work: &StudentWork, lessons: &[Lesson], send: &Callback<SolveMsg>) -> Html {
     let (task_count, result_text) = (work.assignment.task_count(), work.result_text());
     let solved_challenges = work
         .solution_links
         .iter()
         .enumerate()
-        .filter(|&(index, solution_link)| is_solved(&work.assignment, index, solution_link, units));
+        .filter(|&(index, solution_link)| is_solved(&work.assignment, index, solution_link, lessons));
     let correct_count = work.attempts.iter().filter(|attempt| attempt.is_correct()).count() + solved_challenges.count();
     // A file name that no system restricts, and that differs between students.
     let file_name =
@@ -50,7 +50,7 @@ fn result_page(work: &StudentWork, units: &[Unit], send: &Callback<SolveMsg>) ->
                     </Button>
                 </p>
             }
-            { for_student(work, units) }
+            { for_student(work, lessons) }
             <p
                 class="note"
             >
@@ -173,7 +173,7 @@ pub fn solve(
     solve_page: &SolvePage,
     assignment: &Assignment,
     title: &str,
-    units: &[Unit],
+    lessons: &[Lesson],
     send: &Callback<SolveMsg>,
 ) -> Html {
     let Some(work) = &solve_page.work else { return id_form(solve_page, assignment, title, send) };
@@ -186,7 +186,7 @@ pub fn solve(
         };
         // The challenges are numbered after the problems.
         if let Some(index) = index.checked_sub(work.attempts.len()) {
-            return challenge_problem(work, index, caption, next_label, units, send);
+            return challenge_problem(work, index, caption, next_label, lessons, send);
         }
         let footer = html! { <p class="note">{ label!("assignment-first-answer") }</p> };
         let send = &send.reform(SolveMsg::Answer);
@@ -195,7 +195,7 @@ pub fn solve(
     html! {
         <>
             { navigation(solve_page, work, heading(assignment, title), send) }
-            { solve_page.problem_index.map_or_else(|| result_page(work, units, send), problem_page) }
+            { solve_page.problem_index.map_or_else(|| result_page(work, lessons, send), problem_page) }
         </>
     }
 }

@@ -1,14 +1,13 @@
 //! The student's record across lessons: which were seen, which challenges were solved, and which questions were missed.
 //!
-//! A [`Unit`] is a lesson with its text, and a [`Course`] is a lesson that is being played.
+//! A [`Course`] is a lesson that is being played.
 
 use crate::app::common::model::environment::{PageEnvironment, Slot};
 use crate::app::places::assignments::model::challenges;
 use crate::app::places::practice::model::run_score::RunScore;
 use crate::app::stage::run::model::lesson_player::finished_lessons;
 use crate::lesson::challenge::Outcome;
-use crate::lesson::unit::Unit;
-use crate::lesson::{Course, LessonStart, Stage, StudentResponse, path};
+use crate::lesson::{Course, Lesson, LessonStart, Stage, StudentResponse, path};
 use crate::session::Session;
 use crate::text::Failure;
 
@@ -53,8 +52,8 @@ impl StudentRecord {
         }
     }
 
-    pub fn status(&self, unit: &Unit) -> LessonStatus {
-        self.step_status(&unit.lesson.name)
+    pub fn status(&self, lesson: &Lesson) -> LessonStatus {
+        self.step_status(&lesson.name)
     }
 
     /// The status of a lesson by its name, or of the practice step of the path.
@@ -79,20 +78,20 @@ impl StudentRecord {
 
     /// The lesson, the chapter and the text of each missed question. It opens in the lesson's next variant, so that the
     /// student cannot simply repeat the answer.
-    pub fn missed_questions<'a>(&self, units: &'a [Unit]) -> Vec<(&'a Unit, LessonStart, &'a str)> {
+    pub fn missed_questions<'a>(&self, lessons: &'a [Lesson]) -> Vec<(&'a Lesson, LessonStart, &'a str)> {
         let parse_item = |item: &String| {
             let (lesson_name, rest) = item.split_once(':')?;
             let (chapter, variant) = rest.split_once(':')?;
-            let unit = units.iter().find(|unit| unit.lesson.name == lesson_name)?;
+            let lesson = lessons.iter().find(|lesson| lesson.name == lesson_name)?;
             let (is_follow_up, chapter) =
                 (chapter.ends_with('?'), chapter.trim_end_matches('?').parse::<usize>().ok()?);
             let wording = if is_follow_up {
-                &unit.follow_ups.get(chapter)?.as_ref()?.words
+                &lesson.chapters.get(chapter)?.follow_up.as_ref()?.wording
             } else {
-                unit.wording.chapters.get(chapter)?
+                &lesson.chapters.get(chapter)?.wording
             };
-            let variant = variant.parse::<usize>().ok()?.wrapping_add(1).checked_rem(unit.lesson.variants.len())?;
-            Some((unit, LessonStart { variant, chapter, has_class: false }, wording.asks.as_str()))
+            let variant = variant.parse::<usize>().ok()?.wrapping_add(1).checked_rem(lesson.variants.len())?;
+            Some((lesson, LessonStart { variant, chapter, has_class: false }, wording.asks.as_str()))
         };
         self.missed_question_ids.iter().filter_map(parse_item).collect()
     }

@@ -12,8 +12,7 @@ use crate::app::stage::run::model::protocol_view::Pane;
 use crate::app::stage::run::model::view_state::Overlay;
 use crate::label;
 use crate::lesson::story::Story;
-use crate::lesson::unit::{Answer, Unit};
-use crate::lesson::{ChapterWording, Lesson};
+use crate::lesson::{Answer, Chapter, Lesson};
 use crate::practice::Kind;
 use crate::raft::checks::ProtocolRule;
 use crate::raft::{Family, ProtocolSettings, QUORUM, Variant};
@@ -153,9 +152,9 @@ pub struct Search {
 }
 
 impl Search {
-    pub fn new(units: &[Unit]) -> Self {
+    pub fn new(lessons: &[Lesson]) -> Self {
         let mut search = Self::default();
-        search.add_lessons(units);
+        search.add_lessons(lessons);
         search.add_glossary();
         search.add_rules();
         search.add_rule_changes();
@@ -229,32 +228,30 @@ impl Search {
     }
 
     /// Indexes the listed lessons. Their questions and tasks are left out, because they answer nothing.
-    fn add_lessons(&mut self, units: &[Unit]) {
-        for (lesson_index, unit) in units.iter().enumerate() {
-            if !unit.is_listed() {
+    fn add_lessons(&mut self, lessons: &[Lesson]) {
+        for (lesson_index, lesson) in lessons.iter().enumerate() {
+            if !lesson.is_listed() {
                 self.scopes.push(Vec::new());
                 continue;
             }
-            let Unit { lesson, wording, story, follow_ups, answers, .. } = unit;
-            let chapter_text = |(chapter, chapter_wording): (usize, &ChapterWording)| {
-                let follow_up = follow_ups.get(chapter).into_iter().flatten().map(|follow_up| &follow_up.words);
+            let chapter_text = |chapter: &Chapter| {
+                let follow_up = chapter.follow_up.as_ref().map(|follow_up| &follow_up.wording);
                 // `says` is the text before the question, and `then` is the text after the answer.
                 let paragraphs =
-                    [chapter_wording].into_iter().chain(follow_up).flat_map(|part| [part.says.as_str(), &part.then]);
+                    [&chapter.wording].into_iter().chain(follow_up).flat_map(|part| [part.says.as_str(), &part.then]);
                 paragraphs.collect::<Vec<_>>().join("\n")
             };
-            let chapter_texts: Vec<_> = wording.chapters.iter().enumerate().map(chapter_text).collect();
+            let chapter_texts: Vec<_> = lesson.chapters.iter().map(chapter_text).collect();
             let chapters: Vec<_> = chapter_texts.iter().map(String::as_str).collect();
-            if let Some(story) = story.as_ref().filter(|story| !story.is_tour()) {
+            if let Some(story) = lesson.story.as_ref().filter(|story| !story.is_tour()) {
                 self.add_story(lesson_index, story, &chapters);
                 continue;
             }
-            // The run in the lesson's thumbnail (`still`) tells its protocol.
-            let is_kafka =
-                matches!(Run::from_link(&lesson.still), Ok(Some(run)) if run.protocol.family() != Family::PAPER);
+            // The run in the lesson's thumbnail tells its protocol.
+            let is_kafka = matches!(Run::from_link(&lesson.thumbnail_link), Ok(Some(run)) if run.protocol.family() != Family::PAPER);
             self.index.add(DocumentText {
-                title: &wording.title,
-                keywords: &wording.found_by,
+                title: &lesson.title,
+                keywords: &lesson.keywords,
                 chapters: &chapters,
                 weight: OTHER_WEIGHT,
                 is_kafka,
@@ -264,9 +261,9 @@ impl Search {
                 0 => ("lessons-scenarios", String::new()),
                 minutes => ("lessons-title", language().minutes(minutes)),
             };
-            self.hits.push(hit(Destination::Lesson(lesson_index, 0), wording.title.clone(), category_id, &detail));
+            self.hits.push(hit(Destination::Lesson(lesson_index, 0), lesson.title.clone(), category_id, &detail));
             self.scopes.push(Scope::of_chapters(lesson));
-            self.add_answers(lesson_index, &wording.title, answers);
+            self.add_answers(lesson_index, &lesson.title, &lesson.answers);
         }
     }
 

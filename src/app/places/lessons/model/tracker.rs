@@ -7,15 +7,14 @@
 
 use super::attempts::{AttemptKey, load_saved_run};
 use super::progress::LessonProgress;
-use crate::app::common::model::environment::{PageEnvironment, Units};
+use crate::app::common::model::environment::{LoadedLessons, PageEnvironment};
 use crate::app::places::assignments::model::assignment::challenge_key;
 use crate::app::places::assignments::model::{challenges, help};
 use crate::app::stage::run::model::lesson_player::LessonPlayer;
 use crate::app::stage::saved_runs::model::current::Runs;
 use crate::app::stage::saved_runs::model::store::EncodedRun;
 use crate::lesson::challenge::Attempt;
-use crate::lesson::unit::Unit;
-use crate::lesson::{Course, LessonStart, StudentResponse};
+use crate::lesson::{Course, Lesson, LessonStart, StudentResponse};
 use crate::session::Session;
 
 /// The state in which a chapter resumes.
@@ -32,7 +31,7 @@ pub struct Resumption {
 pub struct LessonTracker {
     /// All lessons, whose chapters a [walkthrough](crate::lesson::walkthrough::Walkthrough) can include; empty until
     /// they have loaded in the current language.
-    pub units: Units,
+    pub lessons: LoadedLessons,
     /// The name of the last [goal](crate::lesson::goal) that a shared link has set. It is part of the storage key of
     /// that attempt.
     pub goal_name: String,
@@ -50,14 +49,14 @@ pub struct LessonTracker {
 /// has rehearsed them.
 pub fn should_resume(
     stored_progress: &LessonProgress,
-    unit: &Unit,
+    lesson: &Lesson,
     start: LessonStart,
     environment: &dyn PageEnvironment,
 ) -> bool {
     let names_chapter = start.chapter > 0 || environment.has_parameter("chapter");
     // A challenge counts as one more chapter at the end of its lesson.
     !start.has_class
-        && stored_progress.chapter < unit.lesson.chapters.len() + usize::from(unit.challenge.is_some())
+        && stored_progress.chapter < lesson.step_count()
         && if names_chapter { stored_progress.chapter == start.chapter } else { !stored_progress.is_finished }
 }
 

@@ -1,10 +1,9 @@
 //! Renders *Lessons*, with its search, and downloads the lessons. The recommended [learning path](crate::lesson::path)
-//! comes first. The other lessons, the *electives*, are in folded sections. A [`Unit`] is a lesson with its text, and
-//! one without chapters is a *scenario*.
+//! comes first. The other lessons, the *electives*, are in folded sections.
 
 use super::path::{self, lesson_chapter_url};
 use super::{hits, teachers};
-use crate::app::common::model::environment::Units;
+use crate::app::common::model::environment::LoadedLessons;
 use crate::app::common::ui::button::{Button, ButtonKind};
 use crate::app::common::ui::controls::{nothing, search_field};
 use crate::app::common::ui::number_field::input_value;
@@ -19,15 +18,14 @@ use crate::app::stage::saved_runs::model::store::SavedRun;
 use crate::app::stage::saved_runs::ui::list::saved_run_list;
 use crate::app::stage::still::ui::StillPicture;
 use crate::label;
-use crate::lesson::LessonStart;
 use crate::lesson::story::{self, Story};
-use crate::lesson::unit::{self, Unit};
+use crate::lesson::{Lesson, LessonStart};
 use crate::scenario::Run;
 use crate::session::Session;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// `Lesson::path` is the number of a lesson's group in this list. This group follows the sections of the Raft paper.
+/// `Lesson::topic` is the number of a lesson's group in this list. This group follows the sections of the Raft paper.
 const PAPER_GROUP: usize = 0;
 
 /// Each section of electives: its group number, and the Fluent ids of its heading and its description.
@@ -45,7 +43,7 @@ const ELECTIVES: [(usize, &str, &str); 7] = [
 const VISIBLE_RESULTS: usize = 8;
 
 /// Loads all lessons. Returns `None` if that fails.
-pub async fn load() -> Option<Units> {
+pub async fn load() -> Option<LoadedLessons> {
     loop {
         let language_code = selected_language().code;
         // The lessons, the story *Invent Raft* and the tour each have two files: their structure, and their text in
@@ -60,12 +58,12 @@ pub async fn load() -> Option<Units> {
         ];
         let [lessons_json, lesson_text, story_json, story_text, tour_json, tour_text] =
             file_stems.map(|name| browser::fetch_text(&format!("lessons/{name}.json")));
-        let mut units = unit::all(&lessons_json.await?, &lesson_text.await?)?;
-        units.push(Story::read(story::NAME, &story_json.await?, &story_text.await?)?.into());
-        units.push(Story::read(story::TOUR, &tour_json.await?, &tour_text.await?)?.into());
+        let mut lessons = Lesson::read_all(&lessons_json.await?, &lesson_text.await?)?;
+        lessons.push(Story::read(story::NAME, &story_json.await?, &story_text.await?)?.into());
+        lessons.push(Story::read(story::TOUR, &tour_json.await?, &tour_text.await?)?.into());
         // The user may have changed the language during the download.
         if language_code == selected_language().code {
-            return Some(units.into_iter().collect());
+            return Some(lessons.into_iter().collect());
         }
     }
 }
@@ -75,7 +73,7 @@ const THUMBNAIL_SIZE: (f64, f64) = (640.0, 450.0);
 
 #[derive(Clone, PartialEq, Properties)]
 struct ThumbnailProps {
-    /// The moment of a run that the thumbnail shows (the lesson's `still`), as the fragment of a link.
+    /// The moment of a run that the thumbnail shows, as the fragment of a link.
     run_fragment: String,
 }
 
@@ -93,9 +91,9 @@ fn Thumbnail(props: &ThumbnailProps) -> Html {
 }
 
 /// The URL of a lesson or a scenario.
-fn unit_url(Unit { lesson, wording, .. }: &Unit, is_protocol_view: bool) -> String {
-    if lesson.chapters.is_empty() {
-        address::of_run(&lesson.fragment(wording), is_protocol_view)
+fn lesson_url(lesson: &Lesson, is_protocol_view: bool) -> String {
+    if lesson.is_scenario() {
+        address::of_run(&lesson.scenario_link(), is_protocol_view)
     } else {
         address::of_lesson(&lesson.name)
     }
@@ -103,7 +101,7 @@ fn unit_url(Unit { lesson, wording, .. }: &Unit, is_protocol_view: bool) -> Stri
 
 #[derive(Clone, PartialEq, Properties)]
 pub struct LessonsProps {
-    pub units: Units,
+    pub lessons: LoadedLessons,
     pub search: String,
     /// Whether scenarios open in the protocol view.
     pub is_protocol_view: bool,
@@ -117,29 +115,30 @@ pub struct LessonsProps {
 
 #[component]
 pub fn Lessons(props: &LessonsProps) -> Html {
-    let LessonsProps { units, search, is_protocol_view, student_record, earlier_runs, open_lesson, send } = props;
+    let LessonsProps { lessons, search, is_protocol_view, student_record, earlier_runs, open_lesson, send } = props;
     let on_saved_runs = send.reform(ListMsg::SavedRuns);
     let on_search = send.reform(|event| ListMsg::Search(input_value(&event)));
-    let card = |unit @ Unit { lesson, wording, notes, .. }: &Unit| {
+    let card = |lesson: &Lesson| {
         html! {
             <li key={lesson.name.clone()}>
-                <Button kind={ButtonKind::Card} href={unit_url(unit, *is_protocol_view)}>
-                    if lesson.path == PAPER_GROUP {
-                        <span class="lesson-number">{ format!("§{}", notes.section) }</span>
+                <Button kind={ButtonKind::Card} href={lesson_url(lesson, *is_protocol_view)}>
+                    if lesson.topic == PAPER_GROUP {
+                        <span class="lesson-number">{ format!("§{}", lesson.notes.section) }</span>
                     } else {
-                        <Thumbnail run_fragment={lesson.still.clone()} />
+                        <Thumbnail run_fragment={lesson.thumbnail_link.clone()} />
                     }
-                    <b>{ wording.title.clone() }</b>
-                    if !lesson.chapters.is_empty() {
-                        { path::lesson_details(unit, student_record.status(unit)) }
+                    <b>{ lesson.title.clone() }</b>
+                    if !lesson.is_scenario() {
+                        { path::lesson_details(lesson, student_record.status(lesson)) }
                     }
                 </Button>
             </li>
         }
     };
     // A lesson that a newer one has replaced is no longer listed, except for a student who has a result in it.
-    let is_shown = |unit: &Unit| unit.is_listed() || student_record.status(unit) != LessonStatus::New;
-    let lessons_in_group = |group: usize| units.iter().filter(move |unit| unit.lesson.path == group && is_shown(unit));
+    let is_shown = |lesson: &Lesson| lesson.is_listed() || student_record.status(lesson) != LessonStatus::New;
+    let lessons_in_group =
+        |group: usize| lessons.iter().filter(move |lesson| lesson.topic == group && is_shown(lesson));
     let elective_section = |(group, heading_id, description_id): (usize, &'static str, &'static str)| {
         html! {
             <details class="elective">
@@ -156,15 +155,18 @@ pub fn Lessons(props: &LessonsProps) -> Html {
     let is_searching = !search.trim().is_empty();
     // The index is built at the first keystroke, and again when the lessons have loaded.
     let search_index =
-        use_memo((is_searching, units.as_ptr()), |_| if is_searching { Search::new(units) } else { Search::default() });
+        use_memo(
+            (is_searching, lessons.as_ptr()),
+            |_| if is_searching { Search::new(lessons) } else { Search::default() },
+        );
     let render_hit = |Hit { destination, title, detail, sentence }: Hit| match destination {
         Destination::Lesson(index, chapter) => {
-            let unit = &units[index];
+            let lesson = &lessons[index];
             // A scenario is a link to a run, which opens at its start.
-            let href = if chapter == 0 || unit.lesson.chapters.is_empty() {
-                unit_url(unit, *is_protocol_view)
+            let href = if chapter == 0 || lesson.is_scenario() {
+                lesson_url(lesson, *is_protocol_view)
             } else {
-                lesson_chapter_url(unit, LessonStart { chapter, ..LessonStart::default() })
+                lesson_chapter_url(lesson, LessonStart { chapter, ..LessonStart::default() })
             };
             hits::link_with_quote(href, title, sentence, detail)
         }
@@ -204,10 +206,10 @@ pub fn Lessons(props: &LessonsProps) -> Html {
                         </Button>
                     </div>
                 } else if *student_record != StudentRecord::default() {
-                    { path::next_step_card(units, student_record) }
+                    { path::next_step_card(lessons, student_record) }
                 }
-                { path::path_section(units, student_record) }
-                { path::missed_questions(units, student_record) }
+                { path::path_section(lessons, student_record) }
+                { path::missed_questions(lessons, student_record) }
                 if !earlier_runs.is_empty() {
                     <section>
                         <div>
@@ -216,8 +218,8 @@ pub fn Lessons(props: &LessonsProps) -> Html {
                         { saved_run_list(earlier_runs, &on_saved_runs) }
                     </section>
                 }
-                if !units.is_empty() {
-                    { path::kraft_section(units, student_record) }
+                if !lessons.is_empty() {
+                    { path::kraft_section(lessons, student_record) }
                     <section>
                         <div>
                             <h2>{ label!("lessons-electives") }</h2>

@@ -13,8 +13,7 @@ use crate::app::places::practice::model::run_score::RunScore;
 use crate::app::places::practice::model::{Request, kind_name};
 use crate::app::stage::story::ui::chapter_url;
 use crate::label;
-use crate::lesson::unit::Unit;
-use crate::lesson::{LessonStart, path, story};
+use crate::lesson::{Lesson, LessonStart, path, story};
 use crate::practice::Kind;
 use yew::prelude::*;
 
@@ -22,36 +21,39 @@ const PRACTICE_MINUTES: u8 = 8;
 /// How many missed questions or unsolved challenges are listed before the rest are collapsed.
 const VISIBLE_ITEMS_MAX: usize = 3;
 
-fn find_unit<'a>(units: &'a [Unit], step_name: &str) -> Option<&'a Unit> {
-    units.iter().find(|unit| unit.lesson.name == step_name)
+fn find_lesson<'a>(lessons: &'a [Lesson], step_name: &str) -> Option<&'a Lesson> {
+    lessons.iter().find(|lesson| lesson.name == step_name)
 }
 
 /// The title of a step. The one step that is not a lesson is *Play a node*.
-fn step_title(units: &[Unit], step_name: &str) -> String {
-    find_unit(units, step_name).map_or_else(|| kind_name(Kind::Node), |unit| unit.wording.title.clone())
+fn step_title(lessons: &[Lesson], step_name: &str) -> String {
+    find_lesson(lessons, step_name).map_or_else(|| kind_name(Kind::Node), |lesson| lesson.title.clone())
 }
 
-fn lessons_with_challenges(units: &[Unit]) -> impl Iterator<Item = &Unit> {
-    path::STEPS.into_iter().filter_map(|step_name| find_unit(units, step_name)).filter(|unit| unit.challenge.is_some())
+fn lessons_with_challenges(lessons: &[Lesson]) -> impl Iterator<Item = &Lesson> {
+    path::STEPS
+        .into_iter()
+        .filter_map(|step_name| find_lesson(lessons, step_name))
+        .filter(|lesson| lesson.challenge.is_some())
 }
 
-fn solved_count_text(units: &[Unit], student_record: &StudentRecord) -> String {
+fn solved_count_text(lessons: &[Lesson], student_record: &StudentRecord) -> String {
     let solved_count =
-        lessons_with_challenges(units).filter(|unit| student_record.status(unit) == LessonStatus::Solved).count();
-    label!("lessons-solved-count", solved = solved_count, count = lessons_with_challenges(units).count())
+        lessons_with_challenges(lessons).filter(|lesson| student_record.status(lesson) == LessonStatus::Solved).count();
+    label!("lessons-solved-count", solved = solved_count, count = lessons_with_challenges(lessons).count())
 }
 
 /// The URL of a chapter. If the current URL hides the answers for use in class, so does this one.
-pub(super) fn lesson_chapter_url(unit: &Unit, start: LessonStart) -> String {
+pub(super) fn lesson_chapter_url(lesson: &Lesson, start: LessonStart) -> String {
     let has_class = matches!(address::current().subject, Subject::Lesson(link) if link.hides_answers);
-    address::of(Subject::chapter(&unit.lesson.name, LessonStart { has_class, ..start }))
+    address::of(Subject::chapter(&lesson.name, LessonStart { has_class, ..start }))
 }
 
 /// The duration of a lesson, and how far the student has come.
-pub(super) fn lesson_details(unit: &Unit, status: LessonStatus) -> Html {
+pub(super) fn lesson_details(lesson: &Lesson, status: LessonStatus) -> Html {
     html! {
         <small>
-            { language().minutes(unit.lesson.minutes) }
+            { language().minutes(lesson.minutes) }
             if status == LessonStatus::Seen {
                 { " · " }
                 { label!("lessons-seen") }
@@ -76,15 +78,15 @@ fn practice_details(score: Option<RunScore>) -> Html {
     }
 }
 
-fn step_cards(step_names: &[&str], units: &[Unit], student_record: &StudentRecord) -> Html {
+fn step_cards(step_names: &[&str], lessons: &[Lesson], student_record: &StudentRecord) -> Html {
     let card = |(step_name, number): (&str, usize)| {
         html! {
             <li>
                 <Button kind={ButtonKind::Card} href={address::of_step(&NextStep::of_path(Some(step_name)))}>
                     <span class="lesson-number">{ number }</span>
-                    <b>{ step_title(units, step_name) }</b>
-                    if let Some(unit) = find_unit(units, step_name) {
-                        { lesson_details(unit, student_record.status(unit)) }
+                    <b>{ step_title(lessons, step_name) }</b>
+                    if let Some(lesson) = find_lesson(lessons, step_name) {
+                        { lesson_details(lesson, student_record.status(lesson)) }
                     } else {
                         { practice_details(student_record.run_score) }
                     }
@@ -100,8 +102,8 @@ fn step_cards(step_names: &[&str], units: &[Unit], student_record: &StudentRecor
 }
 
 /// The steps of the path, and links to the parts of the introductory story. `None` until the lessons have loaded.
-pub(super) fn path_section(units: &[Unit], student_record: &StudentRecord) -> Option<Html> {
-    let story = find_unit(units, story::NAME)?.story.as_ref()?;
+pub(super) fn path_section(lessons: &[Lesson], student_record: &StudentRecord) -> Option<Html> {
+    let story = find_lesson(lessons, story::NAME)?.story.as_ref()?;
     let story_part_item = |(index, title): (usize, &String)| {
         html! {
             <li>
@@ -120,7 +122,7 @@ pub(super) fn path_section(units: &[Unit], student_record: &StudentRecord) -> Op
                 </p>
             </div>
             <div>
-                { step_cards(&path::STEPS, units, student_record) }
+                { step_cards(&path::STEPS, lessons, student_record) }
                 <details class="elective story-parts">
                     <summary>{ label!("lessons-story-parts") }</summary>
                     <ol>{ for story.text.parts.iter().enumerate().map(story_part_item) }</ol>
@@ -130,30 +132,30 @@ pub(super) fn path_section(units: &[Unit], student_record: &StudentRecord) -> Op
     })
 }
 
-pub(super) fn kraft_section(units: &[Unit], student_record: &StudentRecord) -> Html {
+pub(super) fn kraft_section(lessons: &[Lesson], student_record: &StudentRecord) -> Html {
     html! {
         <section>
             <div>
                 <h2>{ label!("lessons-kraft-course") }</h2>
                 <p class="note">{ label!("lessons-offer-kraft") }</p>
             </div>
-            { step_cards(&path::KRAFT_LESSONS, units, student_record) }
+            { step_cards(&path::KRAFT_LESSONS, lessons, student_record) }
         </section>
     }
 }
 
-pub(super) fn next_step_card(units: &[Unit], student_record: &StudentRecord) -> Html {
+pub(super) fn next_step_card(lessons: &[Lesson], student_record: &StudentRecord) -> Html {
     let step_name = student_record.next_step();
     let (heading, button_text) = match step_name {
-        Some(step_name) => (step_title(units, step_name), label!("lessons-next-lesson")),
+        Some(step_name) => (step_title(lessons, step_name), label!("lessons-next-lesson")),
         None => (label!("lessons-path-end"), label!("lessons-see-summary")),
     };
     html! {
-        if !units.is_empty() {
+        if !lessons.is_empty() {
             <div class="card open-lesson">
                 <p>
                     <b>{ heading }</b>
-                    <small>{ solved_count_text(units, student_record) }</small>
+                    <small>{ solved_count_text(lessons, student_record) }</small>
                 </p>
                 <Button kind={ButtonKind::Primary} href={address::of_step(&NextStep::of_path(step_name))}>
                     { button_text }
@@ -163,22 +165,22 @@ pub(super) fn next_step_card(units: &[Unit], student_record: &StudentRecord) -> 
     }
 }
 
-pub(super) fn missed_questions(units: &[Unit], student_record: &StudentRecord) -> Html {
-    let link = |(unit, start, question): (&Unit, LessonStart, &str)| {
-        hits::link(lesson_chapter_url(unit, start), question.to_owned(), unit.wording.title.clone())
+pub(super) fn missed_questions(lessons: &[Lesson], student_record: &StudentRecord) -> Html {
+    let link = |(lesson, start, question): (&Lesson, LessonStart, &str)| {
+        hits::link(lesson_chapter_url(lesson, start), question.to_owned(), lesson.title.clone())
     };
-    let links = student_record.missed_questions(units).into_iter().map(link).collect();
+    let links = student_record.missed_questions(lessons).into_iter().map(link).collect();
     hits::section(label!("lessons-missed"), links, VISIBLE_ITEMS_MAX)
 }
 
-fn unsolved_challenges(units: &[Unit], student_record: &StudentRecord) -> Html {
-    let link = |unit: &Unit| {
+fn unsolved_challenges(lessons: &[Lesson], student_record: &StudentRecord) -> Html {
+    let link = |lesson: &Lesson| {
         // The challenge comes after the last chapter.
-        let start = LessonStart { chapter: unit.lesson.chapters.len(), ..LessonStart::default() };
-        hits::link(lesson_chapter_url(unit, start), unit.notes.template.general_task(), unit.wording.title.clone())
+        let start = LessonStart { chapter: lesson.chapters.len(), ..LessonStart::default() };
+        hits::link(lesson_chapter_url(lesson, start), lesson.notes.template.general_task(), lesson.title.clone())
     };
     let unsolved_lessons =
-        lessons_with_challenges(units).filter(|unit| student_record.status(unit) == LessonStatus::Seen);
+        lessons_with_challenges(lessons).filter(|lesson| student_record.status(lesson) == LessonStatus::Seen);
     hits::section(label!("lessons-open-challenges"), unsolved_lessons.map(link).collect(), VISIBLE_ITEMS_MAX)
 }
 
@@ -203,22 +205,22 @@ fn suggestions() -> Html {
     html! { <ul class="cards offers">{ for cards.map(suggestion_card) }</ul> }
 }
 
-pub fn path_summary(units: &[Unit], student_record: &StudentRecord) -> Html {
+pub fn path_summary(lessons: &[Lesson], student_record: &StudentRecord) -> Html {
     html! {
         <>
             <div class="lessons-heading">
                 <h1 class="headline" tabindex="-1">{ label!("lessons-path-end") }</h1>
             </div>
-            if !units.is_empty() {
+            if !lessons.is_empty() {
                 <section>
                     <div>
                         <h2>{ label!("lessons-your-progress") }</h2>
-                        <p class="note">{ solved_count_text(units, student_record) }</p>
+                        <p class="note">{ solved_count_text(lessons, student_record) }</p>
                     </div>
-                    { step_cards(&path::STEPS, units, student_record) }
+                    { step_cards(&path::STEPS, lessons, student_record) }
                 </section>
-                { unsolved_challenges(units, student_record) }
-                { missed_questions(units, student_record) }
+                { unsolved_challenges(lessons, student_record) }
+                { missed_questions(lessons, student_record) }
                 <section>
                     <div>
                         <h2>{ label!("lessons-what-next") }</h2>

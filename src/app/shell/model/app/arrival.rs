@@ -10,7 +10,7 @@
 
 use super::history::RouteCause;
 use super::{App, LessonDownload, PracticePage};
-use crate::app::common::model::environment::{PageEnvironment, Units};
+use crate::app::common::model::environment::{LoadedLessons, PageEnvironment};
 use crate::app::common::model::route::{
     BEAT, COMPARE, LessonLink, NODE, PANEL, Parameters, Route, Screen, Subject, TASKS, WHY,
 };
@@ -55,7 +55,7 @@ impl App {
     pub(super) fn load(&mut self, mut route: Route) {
         // A lesson that was downloaded with the page is dropped unless the route names it.
         self.linked_lesson
-            .take_if(|unit| !matches!(&route.subject, Subject::Lesson(link) if link.name == unit.lesson.name));
+            .take_if(|lesson| !matches!(&route.subject, Subject::Lesson(link) if link.name == lesson.name));
         self.page.choices.is_projector = route.other_parameters.get("projector").is_some();
         if route.subject.is_practice() {
             self.open_practice(route.subject);
@@ -242,12 +242,12 @@ impl App {
     }
 
     fn begin_lesson(&mut self, link: &LessonLink) {
-        let linked_unit = self.linked_lesson.take();
-        let unit =
-            linked_unit.or_else(|| self.place_states.units.iter().find(|unit| unit.lesson.name == link.name).cloned());
+        let linked_lesson = self.linked_lesson.take();
+        let lesson =
+            linked_lesson.or_else(|| self.place_states.lessons.iter().find(|lesson| lesson.name == link.name).cloned());
         self.environment.route = self.environment.route.to_subject(Subject::Lesson(link.clone()));
-        self.send_to_page(match unit.zip(link.start()) {
-            Some((unit, start)) => PageMsg::BeginLesson(Box::new(unit), start),
+        self.send_to_page(match lesson.zip(link.start()) {
+            Some((lesson, start)) => PageMsg::BeginLesson(Box::new(lesson), start),
             None => Effect::Lesson(LessonMsg::Missing).into(),
         });
         match self.environment.route.other_parameters.take("play") {
@@ -331,11 +331,11 @@ impl App {
 
     /// Takes the downloaded lessons. `None` means that the download failed. A lesson's route then stays pending, so
     /// that its address is kept for another attempt.
-    pub(super) fn receive_lessons(&mut self, units: Option<Units>) {
-        if let Some(units) = units {
-            self.page.school.translate_units(&units);
-            self.page.lesson_tracker.units = units.clone();
-            (self.place_states.units, self.place_states.download) = (units, LessonDownload::Complete);
+    pub(super) fn receive_lessons(&mut self, lessons: Option<LoadedLessons>) {
+        if let Some(lessons) = lessons {
+            self.page.school.translate(&lessons);
+            self.page.lesson_tracker.lessons = lessons.clone();
+            (self.place_states.lessons, self.place_states.download) = (lessons, LessonDownload::Complete);
         } else {
             self.place_states.download = LessonDownload::Failed;
         }

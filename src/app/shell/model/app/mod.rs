@@ -29,7 +29,7 @@ use super::message::PageMsg;
 use super::page::Page;
 use super::places::Place;
 use super::shortcuts::{Key, Shortcut};
-use crate::app::common::model::environment::{PageEnvironment, Units};
+use crate::app::common::model::environment::{LoadedLessons, PageEnvironment};
 use crate::app::common::model::route::{Route, Subject};
 use crate::app::places::assignments::model::pages::AssignmentPage;
 use crate::app::places::assignments::model::state::{AssignmentMsg, Assignments};
@@ -38,7 +38,7 @@ use crate::app::places::practice::model::Request;
 use crate::app::places::practice::model::state::{Practice, PracticeMsg};
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::view_state::Overlay;
-use crate::lesson::unit::Unit;
+use crate::lesson::Lesson;
 use entry::{Entry, OwnRun};
 use history::{BrowserHistory, RouteCause};
 use routed::RoutedEnvironment;
@@ -59,7 +59,7 @@ pub enum AppMsg {
     Blurred,
     Lessons(ListMsg),
     /// The lessons in the current language; `None` if the download failed.
-    LessonsLoaded(Option<Units>),
+    LessonsLoaded(Option<LoadedLessons>),
     /// Repeats the download of the lessons, which has failed.
     RetryLessons,
     /// Plays a walkthrough's own steps, although its lessons could not be downloaded.
@@ -130,7 +130,7 @@ pub struct App {
     /// Whether the run in the first address is the user's own, which the storage has rejected.
     is_restoring_unsaved_run: bool,
     /// The lesson that the first URL names, which is downloaded together with the wasm file. It is `None` once opened.
-    linked_lesson: Option<Unit>,
+    linked_lesson: Option<Lesson>,
     /// A key press that leads to another lesson, and is repeated once the lessons have loaded.
     pending_key: Option<Key>,
 }
@@ -138,7 +138,7 @@ pub struct App {
 /// The state of the places that need no run.
 pub struct PlaceStates {
     /// All lessons; empty until they are downloaded.
-    pub units: Units,
+    pub lessons: LoadedLessons,
     pub download: LessonDownload,
     /// The text in the search field of *Lessons*.
     pub search_text: String,
@@ -153,7 +153,7 @@ impl App {
     pub fn new(
         entry: Entry,
         conditions: LoadConditions,
-        linked_lesson: Option<Unit>,
+        linked_lesson: Option<Lesson>,
         mut browser: Box<dyn PageEnvironment>,
     ) -> Self {
         // The address bar is written with a delay, so the tab's storage may have a newer form of this entry.
@@ -170,7 +170,7 @@ impl App {
             browser,
         };
         let place_states = PlaceStates {
-            units: Units::default(),
+            lessons: LoadedLessons::default(),
             download: LessonDownload::NotRequested,
             search_text: String::new(),
             practice: Practice::default(),

@@ -6,7 +6,7 @@
 use super::history::RouteCause;
 use super::recognition::StoredRun;
 use super::{App, AppMsg, LessonDownload, PlaceStates, PracticePage, unwritten};
-use crate::app::common::model::environment::Units;
+use crate::app::common::model::environment::LoadedLessons;
 use crate::app::common::model::route::Route;
 use crate::app::places::assignments::model::solve::SolveMsg;
 use crate::app::places::assignments::model::state::AssignmentMsg;
@@ -153,7 +153,7 @@ impl App {
             AppMsg::Lessons(ListMsg::Show(target)) => self.send_to_page(PageMsg::ShowSearchTarget(target)),
             AppMsg::Lessons(ListMsg::Continue) => self.navigate(NavigationMsg::ResumeLesson),
             AppMsg::Lessons(ListMsg::SavedRuns(msg)) => self.send_to_page(Effect::Runs(msg)),
-            AppMsg::LessonsLoaded(units) => self.receive_lessons(units),
+            AppMsg::LessonsLoaded(lessons) => self.receive_lessons(lessons),
             AppMsg::RetryLessons => self.place_states.download = LessonDownload::Requested,
             AppMsg::SkipLessons => self.continue_walkthrough(),
             AppMsg::Practice(msg) => {
@@ -162,14 +162,14 @@ impl App {
                 }
             }
             AppMsg::Assignment(msg) => {
-                let PlaceStates { practice_page: Some(PracticePage::Assignment(page)), assignments, units, .. } =
+                let PlaceStates { practice_page: Some(PracticePage::Assignment(page)), assignments, lessons, .. } =
                     &mut self.place_states
                 else {
                     return None;
                 };
                 // A claim only stores which student is working on the assignment, so it needs no redraw.
                 let needs_redraw = !matches!(msg, AssignmentMsg::Solve(SolveMsg::ClaimChallenges));
-                if let Some(next_page) = assignments.update(msg, page, units, &mut self.environment) {
+                if let Some(next_page) = assignments.update(msg, page, lessons, &mut self.environment) {
                     self.open_practice(next_page.into());
                 }
                 return needs_redraw.then_some(cause);
@@ -203,7 +203,7 @@ impl App {
     /// Discards the downloaded lessons, which are in the old language, and rebuilds the text on screen.
     fn change_language(&mut self, language_code: &str) {
         self.environment.route.other_parameters.set("lang", Some(language_code));
-        self.page.lesson_tracker.units = Units::default();
+        self.page.lesson_tracker.lessons = LoadedLessons::default();
         self.place_states.download = if self.page.school.open_course().is_some() {
             LessonDownload::Requested
         } else {

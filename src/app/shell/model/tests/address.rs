@@ -1,6 +1,6 @@
 //! The address bar and *Copy link* open what is on screen, in another browser.
 
-use super::lessons::UNITS;
+use super::lessons::LESSONS;
 use super::tab::{BrowserTab, PLACES, Random, STORY, Storage, run_link};
 use crate::app::common::model::environment::PageEnvironment;
 use crate::app::common::model::route::Screen;
@@ -233,16 +233,16 @@ fn a_fragment_that_is_no_link_does_not_displace_a_problem_or_a_lesson() {
 
 #[test]
 fn a_linked_lesson_opens_without_the_others_and_page_up_fetches_them() {
-    let unit = |name: &str| UNITS.iter().find(|unit| unit.lesson.name == name).unwrap().clone();
-    let (previous, linked) = (unit("who-leads"), unit(&unit("who-leads").lesson.next));
-    let entry = Entry::parse(&format!("?lesson={}", linked.lesson.name), None);
+    let lesson_named = |name: &str| LESSONS.iter().find(|lesson| lesson.name == name).unwrap().clone();
+    let (previous, linked) = (lesson_named("who-leads"), lesson_named(&lesson_named("who-leads").next));
+    let entry = Entry::parse(&format!("?lesson={}", linked.name), None);
     let mut app = App::new(entry, LoadConditions::default(), Some(linked.clone()), Box::new(Storage::default()));
-    assert_eq!(app.page().school.lesson().unwrap().name(), linked.lesson.name);
+    assert_eq!(app.page().school.lesson().unwrap().name(), linked.name);
     assert_eq!(app.place_states().download, LessonDownload::NotRequested);
     app.update(AppMsg::Key(Key::Shortcut(Shortcut::Page(false))), 0);
     assert_eq!(app.place_states().download, LessonDownload::Requested);
-    app.update(AppMsg::LessonsLoaded(Some(UNITS.iter().chain([&*STORY]).cloned().collect())), 0);
-    assert_eq!(app.page().school.lesson().unwrap().name(), previous.lesson.name);
+    app.update(AppMsg::LessonsLoaded(Some(LESSONS.iter().chain([&*STORY]).cloned().collect())), 0);
+    assert_eq!(app.page().school.lesson().unwrap().name(), previous.name);
 }
 
 #[test]

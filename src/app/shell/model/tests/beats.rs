@@ -1,7 +1,7 @@
 //! Chapters with beats, and what a question withholds.
 
 use super::Visit;
-use super::lessons::{UNITS, node, unit};
+use super::lessons::{LESSONS, lesson_named, node};
 use super::tab::BrowserTab;
 use crate::app::panels::inspector::model::card::Inspection;
 use crate::app::panels::protocol_view::model::contents::run_table;
@@ -127,10 +127,10 @@ fn stepping_keeps_the_sentence_with_its_event() {
 
 #[test]
 fn with_reduced_motion_every_beat_is_a_still_and_every_decision_has_its_callout() {
-    for unit in UNITS.iter().filter(|unit| !unit.beats.is_empty()) {
+    for lesson in LESSONS.iter().filter(|lesson| lesson.has_beats()) {
         let mut visit = Visit::new("");
         visit.page.look.has_reduced_motion = true;
-        visit.begin(&unit.lesson.name, 0, 0);
+        visit.begin(&lesson.name, 0, 0);
         let mut seen = Vec::new();
         while visit.page.school.course().unwrap().graded_attempt().is_none() {
             if let Some(passage) = visit.page.school.passage().filter(|_| visit.card().beat.is_some()) {
@@ -142,7 +142,12 @@ fn with_reduced_motion_every_beat_is_a_still_and_every_decision_has_its_callout(
             visit.click(true);
         }
         // A chapter that has become a note has no screen of its own.
-        let chapters = unit.beats[0].iter().zip(1..).filter(|&(_, number)| unit.notes.note_chapter != Some(number));
+        let chapters = lesson
+            .chapters
+            .iter()
+            .map(|chapter| &chapter.timings[0].beats)
+            .zip(1..)
+            .filter(|&(_, number)| lesson.notes.note_chapter != Some(number));
         assert!(chapters.flat_map(|(beats, _)| beats.opening.iter().chain(&beats.answer)).eq(&seen));
     }
 }
@@ -151,7 +156,7 @@ fn with_reduced_motion_every_beat_is_a_still_and_every_decision_has_its_callout(
 fn the_answer_waits_while_a_class_votes() {
     let mut visit = Visit::new("");
     let start = LessonStart { chapter: 3, variant: 0, has_class: true };
-    visit.play(PageMsg::BeginLesson(Box::new(unit("old-entry").clone()), start));
+    visit.play(PageMsg::BeginLesson(Box::new(lesson_named("old-entry").clone()), start));
     visit.send(Effect::SkipBeats);
     visit.play(NO);
     assert!(visit.card().question.is_some() && visit.page.callout.is_none());
@@ -167,11 +172,11 @@ fn no_question_shows_a_callout_or_which_entries_conflict() {
             .cells()
             .any(|cell| matches!(cell.slot.state, SlotState::Conflicting | SlotState::Superseded | SlotState::Extra))
     };
-    for unit in crate::seeds::sample(UNITS.iter()) {
-        for chapter in 0..unit.lesson.chapters.len() {
-            let visit = Visit::at_question(&unit.lesson.name, chapter);
+    for lesson in crate::seeds::sample(LESSONS.iter()) {
+        for chapter in 0..lesson.chapters.len() {
+            let visit = Visit::at_question(&lesson.name, chapter);
             let is_given_away = has_conflict(&visit) || visit.page.callout.is_some();
-            assert!(!(visit.page.context().has_open_question() && is_given_away), "{} {chapter}", unit.lesson.name);
+            assert!(!(visit.page.context().has_open_question() && is_given_away), "{} {chapter}", lesson.name);
         }
     }
     for (lesson, chapter) in [("two-leaders", 1), ("longest-log", 0)] {

@@ -1,7 +1,7 @@
 //! When a callout appears.
 
 use super::Visit;
-use super::lessons::{isolate, node, restart, time_out, unit};
+use super::lessons::{isolate, lesson_named, node, restart, time_out};
 use crate::app::shell::model::message::PageMsg;
 use crate::app::stage::chapter::model::content::Verdict;
 use crate::app::stage::cluster::model::actions::ClusterAction;
@@ -75,7 +75,7 @@ fn a_delivery_by_hand_gets_a_callout_also_while_playing() {
 
 #[test]
 fn a_step_stops_at_each_rejection_in_both_directions() {
-    let mut visit = Visit::new(&unit("log-repair").lesson.still);
+    let mut visit = Visit::new(&lesson_named("log-repair").thumbnail_link);
     let mut stops = Vec::new();
     while visit.outcome() != Some(Outcome::Truncate) {
         stops.push((visit.page.session().unwrap().position(), visit.outcome()));

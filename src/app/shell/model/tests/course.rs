@@ -1,7 +1,7 @@
 //! Follow-up questions, the cases of a challenge, and solutions other than the lesson's own.
 
 use super::Visit;
-use super::lessons::{UNITS, isolate, node, restart, time_out};
+use super::lessons::{LESSONS, isolate, node, restart, time_out};
 use super::tab::BrowserTab;
 use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::model::page::Page;
@@ -39,7 +39,7 @@ fn a_follow_up_shares_the_number_of_its_chapter_but_not_its_answer() {
         visit.card().correction.unwrap(),
         "You said “The other two are sure to receive it later”. The messages to them could still be lost."
     );
-    assert_eq!(visit.record().missed_questions(&UNITS).iter().map(|it| it.2).collect::<Vec<_>>(), [question]);
+    assert_eq!(visit.record().missed_questions(&LESSONS).iter().map(|it| it.2).collect::<Vec<_>>(), [question]);
     (0..2).for_each(|_| visit.play(Effect::Lesson(LessonMsg::Back)));
     assert!(visit.card().question.unwrap().starts_with("How many"));
     assert_eq!(visit.page.school.course().unwrap().response(), Some(StudentResponse::Choice(2)));
@@ -139,8 +139,8 @@ fn the_main_button_alone_leads_through_every_chapter_to_the_challenge() {
     let wording: serde_json::Value =
         serde_json::from_str(&std::fs::read_to_string("lessons/en.json").unwrap()).unwrap();
     let card = |tab: &BrowserTab| tab.page().source().chapter_card(&tab.page().source().narration().unwrap()).unwrap();
-    for unit in UNITS.iter().filter(|unit| !unit.lesson.chapters.is_empty()) {
-        let name = &unit.lesson.name;
+    for lesson in LESSONS.iter().filter(|lesson| !lesson.is_scenario()) {
+        let name = &lesson.name;
         let mut tab = BrowserTab::with_reduced_motion(&format!("?lesson={name}"));
         let title = wording[name]["title"].as_str().unwrap();
         assert_eq!(card(&tab).title, title);
@@ -154,7 +154,7 @@ fn the_main_button_alone_leads_through_every_chapter_to_the_challenge() {
             let primary = buttons.iter().find(|button| button.style == ButtonStyle::Primary);
             tab.play(give_up.or(primary).expect(name).effect.clone());
             press_count += 1;
-            assert!(press_count < if unit.beats.is_empty() { 20 } else { 50 }, "{name}");
+            assert!(press_count < if lesson.has_beats() { 50 } else { 20 }, "{name}");
         }
         let task = wording[name]["challenge"]["asks"].as_str().unwrap().replace(['{', '}'], "");
         assert_eq!((card(&tab).question, card(&tab).instruction), (Some(task), None), "{name}");

@@ -1,10 +1,10 @@
 //! The editor numbers and edits the steps of a walkthrough as they play.
 
-use super::lessons::UNITS;
+use super::lessons::LESSONS;
 use super::tab::{BrowserTab, run_link};
 use crate::app::panels::walkthrough::model::chapters::{ChapterMsg, played_step_count};
 use crate::app::panels::walkthrough::model::editor::AuthorMsg;
-use crate::app::panels::walkthrough::model::lessons::includable_units;
+use crate::app::panels::walkthrough::model::lessons::includable_lessons;
 use crate::app::shell::model::message::PageMsg;
 use crate::lesson::Course;
 use crate::lesson::walkthrough::{STEPS_MAX, Step, Walkthrough};
@@ -31,12 +31,12 @@ fn ranges(tab: &BrowserTab) -> Vec<Option<[u16; 2]>> {
 
 #[test]
 fn the_editor_counts_the_steps_of_each_part_as_the_agenda_does() {
-    let lessons = includable_units(&UNITS).map(|unit| Step::of_lesson(&unit.lesson.name));
+    let lessons = includable_lessons(&LESSONS).map(|lesson| Step::of_lesson(&lesson.name));
     let others = [moment(), chapters(2, 3), chapters(4, 90), chapters(80, 90), Step::of_lesson("unknown")];
     let steps: Vec<_> = lessons.chain(others).collect();
-    let course = Course::of_walkthrough(Walkthrough::new(String::new(), steps.clone()), &UNITS).unwrap();
+    let course = Course::of_walkthrough(Walkthrough::new(String::new(), steps.clone()), &LESSONS).unwrap();
     let played: Vec<_> = course.agenda().map(|(steps, _)| steps.len()).collect();
-    assert_eq!(steps.iter().map(|step| played_step_count(step, &UNITS)).collect::<Vec<_>>(), played);
+    assert_eq!(steps.iter().map(|step| played_step_count(step, &LESSONS)).collect::<Vec<_>>(), played);
 }
 
 #[test]

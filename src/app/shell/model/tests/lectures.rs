@@ -1,10 +1,10 @@
 //! Walkthroughs that include lessons or set goals, and the clicker.
 
-use super::lessons::{UNITS, restart, time_out, unit};
+use super::lessons::{LESSONS, lesson_named, restart, time_out};
 use super::tab::{BrowserTab, Storage, run_link};
 use crate::app::common::model::route::Route;
 use crate::app::panels::walkthrough::model::editor::AuthorMsg;
-use crate::app::panels::walkthrough::model::lessons::{estimated_minutes, includable_units, suggested_lesson};
+use crate::app::panels::walkthrough::model::lessons::{estimated_minutes, includable_lessons, suggested_lesson};
 use crate::app::shell::model::app::{App, AppMsg, LoadConditions};
 use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::model::shortcuts::{Key, Shortcut};
@@ -69,8 +69,8 @@ impl BrowserTab {
 
 #[test]
 fn page_down_shows_the_same_screens_in_a_lecture_of_all_lessons_as_in_the_lessons_themselves() {
-    let lessons = || UNITS.iter().filter(|unit| !unit.lesson.chapters.is_empty() && unit.is_listed());
-    let url = link(lessons().map(|unit| Step::of_lesson(&unit.lesson.name)).collect::<Vec<_>>());
+    let lessons = || LESSONS.iter().filter(|lesson| !lesson.is_scenario() && lesson.is_listed());
+    let url = link(lessons().map(|lesson| Step::of_lesson(&lesson.name)).collect::<Vec<_>>());
     assert!(url.len() < 700, "{}", url.len());
     let (mut lecture, mut alone) = (BrowserTab::open(&url), BrowserTab::open("?lesson=why-consensus&answers=off"));
     let mut seen = Vec::new();
@@ -86,8 +86,8 @@ fn page_down_shows_the_same_screens_in_a_lecture_of_all_lessons_as_in_the_lesson
         assert_eq!(lecture.slide().answered_question, question);
     }
     seen.dedup();
-    let note_count = lessons().filter_map(|unit| unit.notes.note_chapter).count();
-    assert_eq!(seen.len() + note_count, lessons().map(|unit| unit.lesson.chapters.len() + 1).sum::<usize>());
+    let note_count = lessons().filter_map(|lesson| lesson.notes.note_chapter).count();
+    assert_eq!(seen.len() + note_count, lessons().map(|lesson| lesson.chapters.len() + 1).sum::<usize>());
     lecture.turn(true);
     assert!(lecture.playing().is_over());
     for mut tab in [lecture, alone] {
@@ -154,7 +154,7 @@ fn the_agenda_leads_to_each_part_and_a_reload_stays_there() {
     let mut dropped = BrowserTab::sandbox();
     dropped.send(Effect::Runs(RunsMsg::Given(file)));
     for mut tab in [BrowserTab::open(&url), dropped] {
-        let title = |name| unit(name).wording.title.as_str();
+        let title = |name| lesson_named(name).title.as_str();
         let expected =
             [(0..3, title("write-done")), (3..4, "My run"), (4..5, title("log-repair")), (5..10, title("figure-8"))];
         assert_eq!(tab.playing().agenda().collect::<Vec<_>>(), expected);
@@ -173,13 +173,13 @@ fn another_language_translates_the_included_chapters_and_keeps_the_answer() {
     let mut tab = BrowserTab::open(&link([Step::of_lesson("who-leads")]));
     (0..2).for_each(|_| tab.turn(true));
     let read = |path| std::fs::read_to_string(path).unwrap();
-    let chinese = crate::lesson::unit::all(&read("lessons/all.json"), &read("lessons/zh.json")).unwrap();
+    let chinese = crate::lesson::Lesson::read_all(&read("lessons/all.json"), &read("lessons/zh.json")).unwrap();
     tab.app.update(AppMsg::Language("zh"), 0);
     tab.send(AppMsg::LessonsLoaded(Some(chinese.as_slice().into())));
-    let wording = &chinese[1].wording;
+    let lesson = &chinese[1];
     assert_eq!(
         (tab.slide().title, tab.slide().answered_question),
-        (wording.title.clone(), Some(wording.chapters[0].asks.clone()))
+        (lesson.title.clone(), Some(lesson.chapters[0].wording.asks.clone()))
     );
 }
 
@@ -275,7 +275,7 @@ fn a_revealed_answer_is_stated_once_with_or_without_the_prose() {
         ..note("Safe?")
     };
     let asking =
-        unit("log-repair").wording.chapters.iter().position(|wording| wording.then.starts_with("No.")).unwrap();
+        lesson_named("log-repair").chapters.iter().position(|chapter| chapter.wording.then.starts_with("No.")).unwrap();
     let number = u16::try_from(asking + 1).unwrap();
     for step in [chapters("log-repair", number, number), own("No. It is stale."), own("Node 2 is stale.")] {
         for response in [StudentResponse::ShowMe, StudentResponse::Choice(0)] {
@@ -299,24 +299,24 @@ fn each_added_lesson_follows_the_previous_one_and_the_draft_keeps_them() {
     let mut tab = BrowserTab::sandbox();
     tab.send(PageMsg::Walkthrough(AuthorMsg::Open));
     for _ in 0..3 {
-        let lesson = suggested_lesson(&tab.page().author.draft, &tab.page().lesson_tracker.units).unwrap();
+        let lesson = suggested_lesson(&tab.page().author.draft, &tab.page().lesson_tracker.lessons).unwrap();
         tab.send(PageMsg::Walkthrough(AuthorMsg::Include(lesson)));
     }
     tab.reload();
     let (draft, names) = (&tab.page().author.draft, ["why-consensus", "who-leads", "write-done"]);
     assert_eq!(draft.steps, names.map(Step::of_lesson));
     assert_eq!(
-        estimated_minutes(draft, &tab.page().lesson_tracker.units),
-        names.map(|text| usize::from(unit(text).lesson.minutes)).iter().sum::<usize>()
+        estimated_minutes(draft, &tab.page().lesson_tracker.lessons),
+        names.map(|text| usize::from(lesson_named(text).minutes)).iter().sum::<usize>()
     );
     tab.send(PageMsg::Walkthrough(AuthorMsg::Preview));
     tab.send(Effect::GoToWalkthroughStep(8));
     tab.send(PageMsg::Walkthrough(AuthorMsg::Open));
     assert_eq!(tab.page().author.selected, 1);
 
-    let all = includable_units(&UNITS).map(|unit| Step::of_lesson(&unit.lesson.name)).collect();
+    let all = includable_lessons(&LESSONS).map(|lesson| Step::of_lesson(&lesson.name)).collect();
     assert_eq!(
-        Course::of_walkthrough(Walkthrough::new(String::new(), all), &UNITS).unwrap().missing_references().count(),
+        Course::of_walkthrough(Walkthrough::new(String::new(), all), &LESSONS).unwrap().missing_references().count(),
         0
     );
 }

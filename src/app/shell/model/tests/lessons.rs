@@ -18,20 +18,19 @@ use crate::app::stage::run::model::toolbar::ToolbarMsg;
 use crate::app::stage::run::model::view_state::ViewMsg;
 use crate::app::stage::toolbar::model::buttons;
 use crate::lesson::challenge::Outcome;
-use crate::lesson::unit::{self, Unit};
-use crate::lesson::{LessonStart, Stage, StudentResponse};
+use crate::lesson::{Lesson, LessonStart, Stage, StudentResponse};
 use crate::raft::{ReplicaId, ReplicaSet};
 use crate::scenario::Run;
 use crate::sim::{Action, Command, Durations};
 use std::sync::LazyLock;
 
-pub(crate) static UNITS: LazyLock<Vec<Unit>> = LazyLock::new(|| {
+pub(crate) static LESSONS: LazyLock<Vec<Lesson>> = LazyLock::new(|| {
     let read = |path| std::fs::read_to_string(path).unwrap();
-    unit::all(&read("lessons/all.json"), &read("lessons/en.json")).unwrap()
+    Lesson::read_all(&read("lessons/all.json"), &read("lessons/en.json")).unwrap()
 });
 
-pub(crate) fn unit(name: &str) -> &'static Unit {
-    UNITS.iter().find(|unit| unit.lesson.name == name).unwrap()
+pub(crate) fn lesson_named(name: &str) -> &'static Lesson {
+    LESSONS.iter().find(|lesson| lesson.name == name).unwrap()
 }
 
 pub const fn node(number: u8) -> ReplicaId {
@@ -49,14 +48,14 @@ pub const fn time_out(number: u8) -> PageMsg {
 impl Visit {
     pub(super) fn begin(&mut self, name: &str, chapter: usize, variant: usize) {
         self.send(PageMsg::BeginLesson(
-            Box::new(unit(name).clone()),
+            Box::new(lesson_named(name).clone()),
             LessonStart { chapter, variant, has_class: false },
         ));
     }
 
     pub(super) fn at_challenge(name: &str) -> Self {
         let mut visit = Self::new("");
-        visit.begin(name, unit(name).lesson.chapters.len(), 0);
+        visit.begin(name, lesson_named(name).chapters.len(), 0);
         visit
     }
 
@@ -109,7 +108,7 @@ impl Visit {
 #[test]
 fn every_challenge_is_solved_in_turns_and_not_by_play_alone() {
     let mut errors = Vec::new();
-    for (name, challenge) in UNITS.iter().filter_map(|unit| Some((&unit.lesson.name, unit.challenge.as_ref()?))) {
+    for (name, challenge) in LESSONS.iter().filter_map(|lesson| Some((&lesson.name, lesson.challenge.as_ref()?))) {
         let mut visit = Visit::at_challenge(name);
         visit.send(Effect::Playback(TimeMsg::Pace(crate::app::stage::playback::model::player::Pace::Fast)));
         visit.play(Effect::Playback(TimeMsg::PlayPause));
@@ -137,7 +136,7 @@ fn every_challenge_is_solved_in_turns_and_not_by_play_alone() {
                 });
             }
         }
-        if !visit.is_solved() || visit.record().status(unit(name)) != LessonStatus::Solved {
+        if !visit.is_solved() || visit.record().status(lesson_named(name)) != LessonStatus::Solved {
             errors.push(format!("{name}: {:?}", visit.failure()));
         }
     }
@@ -202,12 +201,12 @@ fn a_failure_says_why_and_lasts_until_it_is_undone() {
 
 #[test]
 fn every_wrong_setting_plays_until_it_fails() {
-    for unit in UNITS.iter().filter(|unit| unit.lesson.name != "log-repair") {
-        let Some(challenge) = &unit.challenge else { continue };
+    for lesson in LESSONS.iter().filter(|lesson| lesson.name != "log-repair") {
+        let Some(challenge) = &lesson.challenge else { continue };
         for setting in (1..challenge.runs.len()).filter(|&setting| setting != challenge.setting) {
-            let mut visit = Visit::at_challenge(&unit.lesson.name);
+            let mut visit = Visit::at_challenge(&lesson.name);
             visit.play(Effect::Challenge(ChallengeMsg::ChooseSetting(setting)));
-            assert!(visit.failure().is_some(), "{}, setting {setting}", unit.lesson.name);
+            assert!(visit.failure().is_some(), "{}, setting {setting}", lesson.name);
         }
     }
 }
@@ -287,14 +286,14 @@ fn a_shown_solution_is_seen_but_not_solved_and_a_retry_has_another_seed() {
     let mut visit = Visit::at_challenge("who-leads");
     let seed = |visit: &Visit| visit.page.session().unwrap().base().seed;
     let first = seed(&visit);
-    for hint in &unit("who-leads").notes.challenge.hints {
+    for hint in &lesson_named("who-leads").notes.challenge.hints {
         visit.play(Effect::Challenge(ChallengeMsg::Hint));
         assert_eq!(&visit.card().text.plain(&[]), hint);
     }
     visit.play(Effect::Lesson(LessonMsg::Guess(StudentResponse::ShowMe)));
     assert_eq!(visit.page.session().unwrap().leader(), Some((node(4), 1)));
     assert_eq!(
-        (visit.stage(), visit.record().status(unit("who-leads"))),
+        (visit.stage(), visit.record().status(lesson_named("who-leads"))),
         (Stage::Shown(StudentResponse::ShowMe), LessonStatus::Seen)
     );
     assert_eq!(visit.record().next_step(), Some("log-repair"));
@@ -322,7 +321,7 @@ fn a_wrong_answer_is_explained_and_offered_again_in_another_variant() {
     let mut visit = Visit::new("");
     let answer =
         |visit: &mut Visit, choice| visit.answer(Effect::Lesson(LessonMsg::Guess(StudentResponse::Choice(choice))));
-    let missed = |visit: &Visit| visit.record().missed_questions(&UNITS).iter().map(|it| it.1).collect::<Vec<_>>();
+    let missed = |visit: &Visit| visit.record().missed_questions(&LESSONS).iter().map(|it| it.1).collect::<Vec<_>>();
     visit.open_question("write-done", 1, 0);
     answer(&mut visit, 0);
     let (question, reason) = visit.card().answered_question.zip(visit.card().correction).unwrap();

@@ -1,7 +1,7 @@
 //! The picture at each beat: its named message, its label, its crosses and its speech bubble.
 
 use super::Visit;
-use super::lessons::UNITS;
+use super::lessons::LESSONS;
 use super::tab::{BrowserTab, STORY, TOUR};
 use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::model::narrated::message_details;
@@ -16,8 +16,7 @@ use crate::app::stage::cluster::view::placement::StageArea;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::lesson_player::LessonMsg;
 use crate::lesson::movement::MessageKind;
-use crate::lesson::unit::Unit;
-use crate::lesson::{LessonStart, StudentResponse};
+use crate::lesson::{Lesson, LessonStart, StudentResponse};
 use crate::seeds::sample;
 use crate::sim::{Command, client_number};
 
@@ -45,20 +44,22 @@ pub fn labels(page: &Page) -> Vec<String> {
 }
 
 /// Pages through every chapter and every answer, and returns what `find_fault` says about each beat.
-fn faults_in(unit: &Unit, variant: usize, find_fault: impl Fn(&Page) -> Option<String>) -> Vec<String> {
+fn faults_in(lesson: &Lesson, variant: usize, find_fault: impl Fn(&Page) -> Option<String>) -> Vec<String> {
     let mut faults = Vec::new();
-    for chapter in 0..unit.lesson.chapters.len() {
-        let trial_count = unit.story.as_ref().map_or(0, |story| story.chapters[chapter].trials().len());
+    for chapter in 0..lesson.chapters.len() {
+        let trial_count = lesson.story.as_ref().map_or(0, |story| story.chapters[chapter].trials().len());
         let choices = (0..trial_count).map(StudentResponse::Choice);
         for response in choices.chain((trial_count == 0).then_some(StudentResponse::ShowMe)) {
             let mut visit = Visit::new("");
             visit.page.look.has_reduced_motion = true;
-            visit
-                .send(PageMsg::BeginLesson(Box::new(unit.clone()), LessonStart { chapter, variant, has_class: false }));
+            visit.send(PageMsg::BeginLesson(
+                Box::new(lesson.clone()),
+                LessonStart { chapter, variant, has_class: false },
+            ));
             while let Some(course) = visit.page.school.course().filter(|course| course.chapter_index() == chapter) {
                 let sentence =
                     visit.page.school.passage().and_then(|passage| passage.texts().pop()).unwrap_or_default();
-                let place = format!("{} {}, variant {variant}, “{sentence}”", unit.lesson.name, chapter + 1);
+                let place = format!("{} {}, variant {variant}, “{sentence}”", lesson.name, chapter + 1);
                 faults.extend(find_fault(&visit.page).map(|fault| format!("{place}: {fault}")));
                 if visit.page.school.unfinished_passage().is_some() {
                     visit.send(Effect::Lesson(LessonMsg::Next));
@@ -75,9 +76,9 @@ fn faults_in(unit: &Unit, variant: usize, find_fault: impl Fn(&Page) -> Option<S
 
 /// Checks the tour, the story and one variant of every lesson.
 fn assert_at_every_beat(find_fault: impl Fn(&Page) -> Option<String>) {
-    let units = sample(UNITS.iter().enumerate()).chain([(0, &*STORY), (0, &*TOUR)]);
-    let mut faults: Vec<_> = units
-        .flat_map(|(index, unit)| faults_in(unit, index % unit.lesson.variants.len().max(1), &find_fault))
+    let lessons = sample(LESSONS.iter().enumerate()).chain([(0, &*STORY), (0, &*TOUR)]);
+    let mut faults: Vec<_> = lessons
+        .flat_map(|(index, lesson)| faults_in(lesson, index % lesson.variants.len().max(1), &find_fault))
         .collect();
     faults.dedup();
     assert!(faults.is_empty(), "{faults:#?}");

@@ -8,7 +8,7 @@ use crate::app::places::what_if::view::needs::action_explanations;
 use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::model::page::Page;
 use crate::app::shell::model::tests::Visit;
-use crate::app::shell::model::tests::lessons::UNITS;
+use crate::app::shell::model::tests::lessons::LESSONS;
 use crate::app::shell::model::tests::visit::begin_run;
 use crate::app::stage::cluster::model::actions::{ClusterAction, Selected};
 use crate::app::stage::narration::view::summary::narration;
@@ -343,8 +343,8 @@ fn after_a_partition_heals_the_narration_names_the_entries_that_the_old_leader_d
 #[test]
 fn a_played_lesson_shows_the_answers_that_its_runs_produce() {
     let (origin, mut answers) = (Origin::default(), 0);
-    for unit in sample(UNITS.iter().filter(|unit| !unit.lesson.chapters.is_empty())) {
-        let name = &unit.lesson.name;
+    for lesson in sample(LESSONS.iter().filter(|lesson| !lesson.is_scenario())) {
+        let name = &lesson.name;
         let mut visit = Visit::with(&origin);
         visit.start_lesson(name, LessonStart::default());
         while let Some(course) = visit.page.school.course() {

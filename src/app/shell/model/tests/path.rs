@@ -1,7 +1,7 @@
 //! The path, its exercises, and the choice of two majorities.
 
 use super::Visit;
-use super::lessons::{UNITS, node, unit};
+use super::lessons::{LESSONS, lesson_named, node};
 use super::tab::BrowserTab;
 use crate::app::common::model::environment::{PageEnvironment, Slot};
 use crate::app::common::model::next_step::NextStep;
@@ -88,20 +88,20 @@ fn each_lesson_of_the_path_leads_to_the_next_step_and_the_last_to_the_summary() 
     }
     let summary = BrowserTab::open(&NextStep::PathEnd.route(&Route::default()).to_url(""));
     assert_eq!(summary.page().screen(), Some(Screen::PathEnd));
-    assert!(!summary.app.place_states().units.is_empty());
+    assert!(!summary.app.place_states().lessons.is_empty());
 }
 
 #[test]
 fn every_exercise_is_solved_by_hand_and_does_not_count_as_the_challenge() {
-    for unit in UNITS.iter() {
+    for lesson in LESSONS.iter() {
         for (chapter, exercise) in
-            unit.exercises.iter().enumerate().filter_map(|(at, exercise)| Some((at, exercise.as_ref()?)))
+            lesson.chapters.iter().enumerate().filter_map(|(at, chapter)| Some((at, chapter.exercise.as_ref()?)))
         {
-            let (name, mut visit) = (&unit.lesson.name, Visit::at_exercise(&unit.lesson.name, chapter));
+            let (name, mut visit) = (&lesson.name, Visit::at_exercise(&lesson.name, chapter));
             assert_eq!(visit.card().question.as_ref(), Some(&exercise.wording.asks));
             visit.solve(&exercise.challenge);
             assert!(visit.is_solved(), "{name} {chapter}");
-            assert_ne!(visit.record().status(unit), LessonStatus::Solved, "{name}");
+            assert_ne!(visit.record().status(lesson), LessonStatus::Solved, "{name}");
 
             visit.page = Page::new("", &mut visit.browser);
             visit.begin(name, chapter, 0);
@@ -123,7 +123,7 @@ fn each_attack_ends_at_the_decision_of_the_shared_node_and_offers_a_counterexamp
     ];
     for (chapter, quotation) in decisions {
         let mut visit = Visit::at_exercise("safety-argument", chapter);
-        visit.solve(&unit("safety-argument").exercises[chapter].as_ref().unwrap().challenge);
+        visit.solve(&lesson_named("safety-argument").chapters[chapter].exercise.as_ref().unwrap().challenge);
         let card = visit.card();
         assert_eq!((visit.quotation().as_str(), card.headline.as_str()), (quotation, "The attack fails."));
         assert!(card.rule.is_some() && card.counterexample_link.is_some_and(|link| !link.is_empty()));
@@ -277,16 +277,16 @@ fn the_steps_of_the_argument_are_accepted_only_in_their_order() {
 
 #[test]
 fn a_step_during_an_open_question_shows_the_answer() {
-    for unit in UNITS.iter().filter(|unit| unit.is_listed()) {
-        for chapter in 0..unit.lesson.chapters.len() {
+    for lesson in LESSONS.iter().filter(|lesson| lesson.is_listed()) {
+        for chapter in 0..lesson.chapters.len() {
             let mut visit = Visit::new("");
             visit.page.look.has_reduced_motion = true;
-            visit.begin(&unit.lesson.name, chapter, 0);
+            visit.begin(&lesson.name, chapter, 0);
             visit.send(Effect::SkipBeats);
             if visit.page.school.course().is_some_and(Course::has_question) {
                 visit.send(Effect::Playback(TimeMsg::Step { is_event: false }));
                 let given = visit.page.school.course().unwrap().response();
-                assert_eq!(given, Some(StudentResponse::ShowMe), "{} {chapter}", unit.lesson.name);
+                assert_eq!(given, Some(StudentResponse::ShowMe), "{} {chapter}", lesson.name);
             }
         }
     }

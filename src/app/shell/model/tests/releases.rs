@@ -1,6 +1,6 @@
 //! The grades, links and storage of releases since 1.4, from `challenges.mjs` and `visits.mjs` in `tests/capture`.
 
-use super::lessons::{UNITS, time_out, unit};
+use super::lessons::{LESSONS, lesson_named, time_out};
 use super::questions::SEE_WHAT_HAPPENS;
 use super::tab::{BrowserTab, Storage};
 use crate::app::common::model::route::Route;
@@ -65,7 +65,7 @@ fn code(result: &str) -> &str {
 
 /// The number of correct answers by student id.
 fn grades(mut collection: Collection) -> Value {
-    while collection.grade_next(&UNITS) {}
+    while collection.grade_next(&LESSONS) {}
     let grade = |row: &Vec<Cell>| (row[0].text(), row[1].text().parse::<u64>().unwrap());
     Report::new(&collection).student_table.rows.iter().map(grade).collect()
 }
@@ -102,11 +102,11 @@ fn a_learner_keeps_their_record_and_continues_their_attempt() {
         let learner = &recorded("challenges", release)["learner"];
         let record = StudentRecord::load(&storage(learner));
         let solved = if matches!(release, "1.4" | "1.5") { "figure-16" } else { "timing" };
-        assert_eq!(record.status(unit(solved)), LessonStatus::Solved);
+        assert_eq!(record.status(lesson_named(solved)), LessonStatus::Solved);
         let missed: Vec<_> = record
-            .missed_questions(&UNITS)
+            .missed_questions(&LESSONS)
             .iter()
-            .map(|(unit, at, _)| (unit.lesson.name.as_str(), at.chapter))
+            .map(|(lesson, at, _)| (lesson.name.as_str(), at.chapter))
             .collect();
         assert_eq!(missed, [("who-leads", 0)]);
         for mut tab in [reloaded(learner), new_tab(learner, "?lesson=who-leads")] {

@@ -1,6 +1,6 @@
 //! A reload returns to what a student has done in a lesson.
 
-use super::lessons::UNITS;
+use super::lessons::LESSONS;
 use super::tab::{BrowserTab, Random, STORY};
 use crate::app::shell::model::app::AppMsg;
 use crate::app::shell::model::message::PageMsg;
@@ -59,12 +59,12 @@ fn both_majorities_survive_a_reload_in_either_chapter() {
 
 #[test]
 fn every_answer_and_attempt_survives_a_reload() {
-    let lessons = UNITS.iter().chain([&*STORY]).filter(|unit| !unit.lesson.chapters.is_empty());
-    for (seed, unit) in sample((0..).zip(lessons)) {
-        let (mut tab, random) = (BrowserTab::open(&format!("?lesson={}", unit.lesson.name)), &mut Random::new(seed));
-        for turn in 0..3 * unit.step_count() {
+    let lessons = LESSONS.iter().chain([&*STORY]).filter(|lesson| !lesson.is_scenario());
+    for (seed, lesson) in sample((0..).zip(lessons)) {
+        let (mut tab, random) = (BrowserTab::open(&format!("?lesson={}", lesson.name)), &mut Random::new(seed));
+        for turn in 0..3 * lesson.step_count() {
             tab.send(Effect::SkipBeats);
-            let course = tab.page().school.course().expect(&unit.lesson.name);
+            let course = tab.page().school.course().expect(&lesson.name);
             if course.is_over() {
                 break;
             }
@@ -81,7 +81,7 @@ fn every_answer_and_attempt_survives_a_reload() {
                 tab.send(Effect::SkipBeats);
             }
             tab.send(PageMsg::Tick(0.0));
-            assert_survives_reload(&mut tab, &format!("{} after turn {turn}", unit.lesson.name));
+            assert_survives_reload(&mut tab, &format!("{} after turn {turn}", lesson.name));
         }
     }
 }

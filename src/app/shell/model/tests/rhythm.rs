@@ -1,6 +1,6 @@
 //! When sentences appear, and what makes them move on.
 
-use super::lessons::UNITS;
+use super::lessons::LESSONS;
 use super::named_messages::labels;
 use super::tab::BrowserTab;
 use crate::app::shell::model::message::PageMsg;
@@ -51,9 +51,9 @@ fn check_beat(tab: &mut BrowserTab) -> f64 {
 
 #[test]
 fn a_sentence_appears_with_its_movement_or_its_result_and_then_waits() {
-    let lessons = crate::seeds::sample(UNITS.iter().filter(|unit| !unit.beats.is_empty()));
+    let lessons = crate::seeds::sample(LESSONS.iter().filter(|lesson| lesson.has_beats()));
     let mut movement_count = 0;
-    for name in lessons.into_iter().map(|unit| unit.lesson.name.as_str()).chain(["invent-raft", "tour"]) {
+    for name in lessons.into_iter().map(|lesson| lesson.name.as_str()).chain(["invent-raft", "tour"]) {
         let mut tab = BrowserTab::open(&format!("?lesson={name}&beat=1"));
         let is_over = |tab: &BrowserTab| {
             tab.page().school.course().is_none_or(|course| course.graded_attempt().is_some() || course.is_over())

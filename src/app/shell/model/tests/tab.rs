@@ -1,6 +1,6 @@
 //! A browser tab with its history and storage.
 
-use super::lessons::UNITS;
+use super::lessons::LESSONS;
 pub use crate::app::common::model::test_storage::Storage;
 use crate::app::shell::model::app::entry::Entry;
 use crate::app::shell::model::app::history::HistoryChange;
@@ -10,17 +10,17 @@ use crate::app::shell::model::page::Page;
 use crate::app::shell::model::places::Place;
 use crate::app::stage::cluster::model::actions::ClusterAction;
 use crate::app::stage::run::model::effect::Effect;
+use crate::lesson::Lesson;
 use crate::lesson::story::Story;
-use crate::lesson::unit::Unit;
 use crate::raft::ReplicaId;
 use std::sync::LazyLock;
 
-pub static STORY: LazyLock<Unit> = LazyLock::new(|| {
+pub static STORY: LazyLock<Lesson> = LazyLock::new(|| {
     let read = |path| std::fs::read_to_string(path).unwrap();
     Story::read("invent-raft", &read("lessons/story.json"), &read("lessons/en-story.json")).unwrap().into()
 });
 
-pub static TOUR: LazyLock<Unit> = LazyLock::new(|| {
+pub static TOUR: LazyLock<Lesson> = LazyLock::new(|| {
     let read = |path| std::fs::read_to_string(path).unwrap();
     Story::read("tour", &read("lessons/tour.json"), &read("lessons/en-tour.json")).unwrap().into()
 });
@@ -153,8 +153,8 @@ impl BrowserTab {
             self.serve();
         }
         if self.app.place_states().download == LessonDownload::Requested {
-            let units = (!self.is_offline).then(|| UNITS.iter().chain([&*STORY, &*TOUR]).cloned().collect());
-            self.send(AppMsg::LessonsLoaded(units));
+            let lessons = (!self.is_offline).then(|| LESSONS.iter().chain([&*STORY, &*TOUR]).cloned().collect());
+            self.send(AppMsg::LessonsLoaded(lessons));
         }
     }
 

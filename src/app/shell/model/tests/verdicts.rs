@@ -1,7 +1,7 @@
 //! When a task is judged, and how a wrong answer is corrected.
 
 use super::Visit;
-use super::lessons::{UNITS, node};
+use super::lessons::{LESSONS, node};
 use crate::app::shell::model::message::PageMsg;
 use crate::app::stage::chapter::model::content::Verdict;
 use crate::app::stage::playback::model::player::TimeMsg;
@@ -49,10 +49,10 @@ fn check_solution(mut visit: Visit, name: &str) {
 
 #[test]
 fn no_solution_meets_a_failure_message_on_its_way() {
-    for unit in UNITS.iter().filter(|unit| unit.challenge.is_some()) {
-        let name = &unit.lesson.name;
+    for lesson in LESSONS.iter().filter(|lesson| lesson.challenge.is_some()) {
+        let name = &lesson.name;
         check_solution(Visit::at_challenge(name), name);
-        for chapter in (0..unit.exercises.len()).filter(|&chapter| unit.exercises[chapter].is_some()) {
+        for chapter in (0..lesson.chapters.len()).filter(|&chapter| lesson.chapters[chapter].exercise.is_some()) {
             let mut visit = Visit::new("");
             visit.open_question(name, chapter, 0);
             visit.send(Effect::StartFollowUp);
@@ -63,11 +63,11 @@ fn no_solution_meets_a_failure_message_on_its_way() {
 
 #[test]
 fn forward_goes_to_the_verdict_of_every_right_move_while_it_plays_or_is_paused() {
-    for (unit, is_playing) in UNITS.iter().flat_map(|unit| [(unit, true), (unit, false)]) {
-        if unit.challenge.is_none() {
+    for (lesson, is_playing) in LESSONS.iter().flat_map(|lesson| [(lesson, true), (lesson, false)]) {
+        if lesson.challenge.is_none() {
             continue;
         }
-        let mut visit = Visit::at_challenge(&unit.lesson.name);
+        let mut visit = Visit::at_challenge(&lesson.name);
         let mut solution = visit.page.context().challenge_attempt().unwrap().solution().unwrap();
         let last_action = solution.actions().iter().rfind(|action| is_student_action(action));
         let Some(after_last_action) = last_action.map(|action| action.step + 1) else { continue };
@@ -79,10 +79,10 @@ fn forward_goes_to_the_verdict_of_every_right_move_while_it_plays_or_is_paused()
         visit.page.project();
         if visit.card().text.plain(&[]) == WATCH {
             let forward_button = visit.card().buttons.remove(0);
-            assert_eq!(forward_button.text, "Continue", "{}", unit.lesson.name);
+            assert_eq!(forward_button.text, "Continue", "{}", lesson.name);
             visit.send(forward_button.effect);
         }
-        assert!(visit.is_solved() && visit.card().question.is_none(), "{}", unit.lesson.name);
+        assert!(visit.is_solved() && visit.card().question.is_none(), "{}", lesson.name);
     }
 }
 

@@ -4,7 +4,7 @@ use crate::app::common::model::test_storage::{Origin, Storage};
 use crate::app::panels::protocol_view::model::contents::{Contents, Widths};
 use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::model::page::Page;
-use crate::app::shell::model::tests::lessons::unit;
+use crate::app::shell::model::tests::lessons::lesson_named;
 use crate::app::shell::model::worker::work::run_task;
 use crate::app::stage::cluster::model::actions::ClusterAction;
 use crate::app::stage::run::model::effect::{Effect, Redraw};
@@ -114,7 +114,7 @@ impl Visit {
     }
 
     pub fn start_lesson(&mut self, name: &str, start: LessonStart) {
-        self.send(PageMsg::BeginLesson(Box::new(unit(name).clone()), start));
+        self.send(PageMsg::BeginLesson(Box::new(lesson_named(name).clone()), start));
     }
 
     pub fn paste(&mut self, text: &str) {

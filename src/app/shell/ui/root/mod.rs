@@ -39,7 +39,7 @@ use crate::app::stage::run::model::effect::{Effect, Redraw};
 use crate::app::stage::run::model::view_state::{Overlay, ViewMsg};
 use crate::app::stage::steps::view::list::ListedStep;
 use crate::app::stage::timeline::view::content::Timeline;
-use crate::lesson::unit::Unit;
+use crate::lesson::Lesson;
 use crate::raft::ReplicaSet;
 use crate::sim::FlightName;
 use crate::text::Notice;
@@ -64,7 +64,7 @@ thread_local! {
 }
 
 /// Creates the model.
-pub fn create_app(linked_lesson: Option<Unit>) {
+pub fn create_app(linked_lesson: Option<Lesson>) {
     let conditions = LoadConditions {
         is_framed: history::is_framed(),
         is_reload: history::is_reload(),
@@ -319,7 +319,7 @@ impl Root {
         });
         let can_grade = matches!(
             &place_states.practice_page,
-            Some(PracticePage::Assignment(page)) if place_states.assignments.can_grade(page, &place_states.units)
+            Some(PracticePage::Assignment(page)) if place_states.assignments.can_grade(page, &place_states.lessons)
         );
         self.grading_timer = can_grade.then(|| {
             let send = self.callbacks.app.clone();

@@ -19,7 +19,7 @@ pub fn content(page: &PracticePage, place_states: &PlaceStates, send: &Callback<
             &place_states.assignments,
             page,
             // The downloaded lessons.
-            &place_states.units,
+            &place_states.lessons,
             place_states.download == LessonDownload::Requested,
             &send.reform(AppMsg::Assignment),
         ),

@@ -220,13 +220,15 @@ impl Root {
                 let on_search = callbacks.page.reform(PageMsg::FindViolation);
                 ("what-if", what_if::ui::screen::screen(&page.what_if, &page.hunting, &context, &send, on_search))
             }
-            Screen::PathEnd => ("sectioned lessons", path_summary(&place_states.units, &StudentRecord::load(&Browser))),
+            Screen::PathEnd => {
+                ("sectioned lessons", path_summary(&place_states.lessons, &StudentRecord::load(&Browser)))
+            }
             Screen::Lessons => {
                 let unfinished_course = page.school.open_course().filter(|course| !course.is_over());
                 let open_lesson = unfinished_course.map(|course| (course.title().to_owned(), course.section()));
                 let lesson_list = html! {
                     <Lessons
-                        units={place_states.units.clone()}
+                        lessons={place_states.lessons.clone()}
                         search={place_states.search_text.clone()}
                         is_protocol_view={page.look.is_close}
                         student_record={StudentRecord::load(&Browser)}

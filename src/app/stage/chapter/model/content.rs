@@ -2,7 +2,7 @@
 
 use crate::app::common::model::next_step::NextStep;
 use crate::app::stage::run::model::effect::Effect;
-use crate::lesson::unit::Successor;
+use crate::lesson::Successor;
 use crate::text::Sentence;
 
 /// Everything that is shown of the current chapter. Fields that are empty or `None` are not drawn.

@@ -2,7 +2,7 @@
 //! the student has finished them, and as their result afterwards.
 
 use crate::app::stage::run::model::context::RunContext;
-use crate::lesson::unit::OutlineLine;
+use crate::lesson::OutlineLine;
 use crate::lesson::{Course, Stage};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

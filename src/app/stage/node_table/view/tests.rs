@@ -248,15 +248,15 @@ fn a_consistency_check_marks_two_entries_and_states_their_terms() {
 #[test]
 fn the_tallies_of_joint_consensus_count_the_voters_that_store_the_entry() {
     let read = |path: &str| std::fs::read_to_string(path).unwrap();
-    let lessons = crate::lesson::all(&read("lessons/all.json"), &read("lessons/en.json")).unwrap();
-    let (lesson, _) = lessons.iter().find(|(lesson, _)| lesson.name == "joint-consensus").unwrap();
+    let lessons = crate::lesson::Lesson::read_all(&read("lessons/all.json"), &read("lessons/en.json")).unwrap();
+    let lesson = lessons.iter().find(|lesson| lesson.name == "joint-consensus").unwrap();
     let mut marks = BTreeSet::new();
     let chapters = lesson
-        .variants
+        .chapters
         .iter()
-        .flat_map(|variant| lesson.chapters.iter().zip(&variant.places).map(move |it| (variant, it)));
-    for (variant, (chapter, &(asked, _))) in chapters {
-        let mut session = variant.at(chapter, asked).unwrap();
+        .flat_map(|chapter| lesson.variants.iter().zip(&chapter.timings).map(move |it| (chapter, it)));
+    for (chapter, (variant, timing)) in chapters {
+        let mut session = variant.at(chapter, timing.position).unwrap();
         for _ in 0..60 {
             session.step();
             let sim = session.sim();

@@ -9,8 +9,7 @@ use crate::app::common::model::environment::{PageEnvironment, Slot};
 use crate::app::stage::cluster::view::narrated::NarratedMessages;
 use crate::label;
 use crate::lesson::beat::Beat;
-use crate::lesson::unit::Unit;
-use crate::lesson::{Course, Lesson, LessonWording, Origin, StudentResponse};
+use crate::lesson::{Course, Lesson, Origin, StudentResponse};
 use crate::session::Session;
 
 /// A message for the lesson player.
@@ -122,22 +121,14 @@ impl LessonPlayer {
         self.course.as_ref().is_some_and(Course::has_task)
     }
 
-    /// Replaces the text of the current or paused lesson with its text in `lessons`, and keeps the progress.
-    pub fn translate(&mut self, lessons: &[(Lesson, LessonWording)]) {
+    /// Gives the current or paused lesson, or those that a walkthrough includes, their text from `lessons`. The progress
+    /// is kept.
+    pub(crate) fn translate(&mut self, lessons: &[Lesson]) {
         for course in self.course.iter_mut().chain(&mut self.paused_course) {
-            if let Some((_, wording)) = lessons.iter().find(|(lesson, _)| lesson.name == course.name()) {
-                course.translate(wording);
+            if let Some(lesson) = lessons.iter().find(|lesson| lesson.name == course.name()) {
+                course.translate(lesson);
             }
-        }
-    }
-
-    /// Like [`translate`](Self::translate), and also for the lessons that a walkthrough includes.
-    pub(crate) fn translate_units(&mut self, units: &[Unit]) {
-        for course in self.course.iter_mut().chain(&mut self.paused_course) {
-            if let Some(unit) = units.iter().find(|unit| unit.lesson.name == course.name()) {
-                course.translate_unit(unit);
-            }
-            course.translate_parts(units);
+            course.translate_parts(lessons);
         }
     }
 

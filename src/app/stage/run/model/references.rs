@@ -157,29 +157,31 @@ mod tests {
     use crate::app::common::view::wording;
     use crate::app::stage::node_table::view::run::{TableOptions, node_table};
     use crate::app::stage::node_table::view::table::CellMark;
-    use crate::lesson::{Lesson, LessonWording};
+    use crate::lesson::{Chapter, Lesson};
 
-    fn lessons() -> Vec<(Lesson, LessonWording)> {
+    fn lessons() -> Vec<Lesson> {
         let read = |path: &str| std::fs::read_to_string(path).unwrap();
-        let mut lessons = crate::lesson::all(&read("lessons/all.json"), &read("lessons/en.json")).unwrap();
-        lessons.retain(|(_, wording)| !wording.chapters.is_empty());
+        let mut lessons = Lesson::read_all(&read("lessons/all.json"), &read("lessons/en.json")).unwrap();
+        lessons.retain(|lesson| !lesson.chapters.is_empty());
         lessons
     }
 
     #[test]
     fn a_chapter_declares_the_variables_and_panels_that_its_text_names() {
         assert_eq!(lessons().len(), KEYWORDS_BY_LESSON.len());
-        for (lesson, wording) in lessons() {
-            let challenge_count = usize::from(!lesson.chapters.is_empty());
+        for lesson in lessons() {
+            let challenge_count = usize::from(!lesson.is_scenario());
             assert_eq!(
                 KEYWORDS_BY_LESSON[lesson.name.as_str()].len(),
-                wording.chapters.len() + challenge_count,
+                lesson.chapters.len() + challenge_count,
                 "{}",
                 lesson.name
             );
-            for (keywords, chapter) in KEYWORDS_BY_LESSON[lesson.name.as_str()].iter().zip(&wording.chapters) {
+            for (keywords, Chapter { wording, .. }) in
+                KEYWORDS_BY_LESSON[lesson.name.as_str()].iter().zip(&lesson.chapters)
+            {
                 let (references, text) =
-                    (References::parse(keywords), [&*chapter.says, &chapter.asks, &chapter.then].join(" "));
+                    (References::parse(keywords), [&*wording.says, &wording.asks, &wording.then].join(" "));
                 let context = format!("{}: {text}", lesson.name);
                 for variable in ["nextIndex", "matchIndex", "lastApplied", "commitIndex", "votedFor"] {
                     assert!(
@@ -213,16 +215,14 @@ mod tests {
 
     #[test]
     fn a_phone_shows_every_declared_entry_and_variable_in_every_variant() {
-        for (lesson, _) in lessons() {
-            for variant in &lesson.variants {
-                for ((chapter, keywords), &(question_position, answer_position)) in
-                    lesson.chapters.iter().zip(&KEYWORDS_BY_LESSON[lesson.name.as_str()]).zip(&variant.places)
-                {
+        for lesson in lessons() {
+            for (chapter, keywords) in lesson.chapters.iter().zip(&KEYWORDS_BY_LESSON[lesson.name.as_str()]) {
+                for (variant, timing) in lesson.variants.iter().zip(&chapter.timings) {
                     let references = References::parse(keywords.split(" | ").next().unwrap());
                     if references.pane != Some(Pane::State) {
                         continue;
                     }
-                    let session = variant.at(chapter, answer_position.unwrap_or(question_position)).unwrap();
+                    let session = variant.at(chapter, timing.answer_position.unwrap_or(timing.position)).unwrap();
                     let offsets: Vec<u64> =
                         references.entries.iter().map(|number| number - wording::words(&session).first).collect();
                     let table_options = TableOptions {

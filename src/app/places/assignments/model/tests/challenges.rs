@@ -10,7 +10,7 @@ use crate::app::places::assignments::model::work::StudentWork;
 use crate::app::places::practice::model::review;
 use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::model::page::Page;
-use crate::app::shell::model::tests::lessons::{UNITS, unit};
+use crate::app::shell::model::tests::lessons::{LESSONS, lesson_named};
 use crate::app::stage::cluster::model::actions::ClusterAction;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::lesson_player::{ChallengeMsg, LessonMsg};
@@ -26,7 +26,7 @@ use std::collections::BTreeSet;
 fn solve_first_challenge(before: &[Effect], storage: &mut Storage) -> Option<Notice> {
     let mut page = Page::new("", storage);
     let start = LessonStart { chapter: 5, variant: 3, has_class: false };
-    page.handle(PageMsg::BeginLesson(Box::new(unit("who-leads").clone()), start), 0, storage);
+    page.handle(PageMsg::BeginLesson(Box::new(lesson_named("who-leads").clone()), start), 0, storage);
     for effect in before {
         page.handle(effect.clone().into(), 0, storage);
     }
@@ -73,7 +73,7 @@ fn a_solved_challenge_reaches_the_lecturer_and_counts_only_for_its_student() {
 
     let mut collection = Collection::open(assignment, storage);
     assert_eq!(collection.add(&[(String::new(), Content::Text([before, after, other].join("\n")))], storage), Ok(3));
-    while collection.grade_next(&UNITS) {}
+    while collection.grade_next(&LESSONS) {}
     let rows = Report::new(&collection).student_table.rows;
     let scores: Vec<Vec<_>> = rows.iter().map(|row| row[..4].iter().map(Cell::text).collect()).collect();
     assert_eq!(scores, [["ada", "1", "1", "1"], ["bo", "0", "0", "0"]]);
@@ -81,8 +81,8 @@ fn a_solved_challenge_reaches_the_lecturer_and_counts_only_for_its_student() {
 
 #[test]
 fn grading_replays_the_actions_and_trusts_nothing_else() {
-    for unit in UNITS.iter().filter(|unit| unit.challenge.is_some()) {
-        let (challenge, key) = (unit.challenge.as_ref().unwrap(), challenge_key(&unit.lesson.name));
+    for lesson in LESSONS.iter().filter(|lesson| lesson.challenge.is_some()) {
+        let (challenge, key) = (lesson.challenge.as_ref().unwrap(), challenge_key(&lesson.name));
         let formats = [ChallengeFormat::Fixed, ChallengeFormat::WithFailures];
         for (format, other) in formats.into_iter().zip(formats.into_iter().rev()) {
             let mut assignment = Assignment::new(&[], &[key], 7).unwrap();
@@ -90,27 +90,27 @@ fn grading_replays_the_actions_and_trusts_nothing_else() {
             let (case, seed) = challenge.cases_and_seeds(!assignment.is_varied())[1];
             let [solved, untouched] =
                 [case.solve(seed).unwrap().0, case.start(0, seed).unwrap()].map(|session| session.run().to_link());
-            assert!(is_solved(&assignment, 0, &solved, &UNITS), "{}", unit.lesson.name);
-            assert!(!is_solved(&assignment, 0, &untouched, &UNITS), "{}", unit.lesson.name);
+            assert!(is_solved(&assignment, 0, &solved, &LESSONS), "{}", lesson.name);
+            assert!(!is_solved(&assignment, 0, &untouched, &LESSONS), "{}", lesson.name);
             assignment.format = other;
-            assert_eq!(is_solved(&assignment, 0, &solved, &UNITS), challenge.cases.is_empty(), "{}", unit.lesson.name);
+            assert_eq!(is_solved(&assignment, 0, &solved, &LESSONS), challenge.cases.is_empty(), "{}", lesson.name);
         }
     }
     // Scheduled actions are ignored, so this run has a leader only in the student's own link.
-    let mut forged: Run = unit("who-leads").challenge.as_ref().unwrap().start(0, 1).unwrap().run().rewound();
+    let mut forged: Run = lesson_named("who-leads").challenge.as_ref().unwrap().start(0, 1).unwrap().run().rewound();
     forged.commands.clear();
     forged.plans =
         vec![Plan { at_us: 20_000, command: Command::SetTimeout { replica: ReplicaId(3), after_us: 0 }.into() }];
     for link in [&forged.to_link(), "", "1.damaged"] {
-        assert!(!is_solved(&Assignment::from_digits("000000000000000787691").unwrap(), 0, link, &UNITS));
+        assert!(!is_solved(&Assignment::from_digits("000000000000000787691").unwrap(), 0, link, &LESSONS));
     }
 }
 
 #[test]
 fn keys_are_distinct_and_every_marked_rule_has_a_lesson() {
-    assert_eq!(UNITS.iter().map(|unit| challenge_key(&unit.lesson.name)).collect::<BTreeSet<_>>().len(), UNITS.len());
+    assert_eq!(LESSONS.iter().map(|lesson| challenge_key(&lesson.name)).collect::<BTreeSet<_>>().len(), LESSONS.len());
     for rule in Kind::SINGLE_QUESTION.into_iter().flat_map(Kind::marked_rules) {
-        assert!(unit(review::lesson(rule).unwrap()).challenge.is_some());
+        assert!(lesson_named(review::lesson(rule).unwrap()).challenge.is_some());
     }
     assert!(Assignment::new(&[], &[1; 11], 7).unwrap_err().contains("at most 10"));
 }
@@ -139,7 +139,7 @@ fn the_lecturer_sees_the_help_that_a_student_had_before_solving() {
     assert!(results[0].contains("X2A1-"));
     let mut collection = Collection::open(assignment, storage);
     assert_eq!(collection.add(&[(String::new(), Content::Text(results.join("\n")))], storage), Ok(2));
-    while collection.grade_next(&UNITS) {}
+    while collection.grade_next(&LESSONS) {}
     let Table { column_names: columns, rows } = Report::new(&collection).student_table;
     assert_eq!(columns[4..6], ["Hints read", "Solutions shown"]);
     let cells: Vec<Vec<_>> = rows.iter().map(|row| row[3..6].iter().map(Cell::text).collect()).collect();

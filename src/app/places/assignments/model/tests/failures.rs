@@ -9,7 +9,7 @@ use crate::app::places::assignments::model::table::Table;
 use crate::app::places::assignments::model::work::StudentWork;
 use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::model::page::Page;
-use crate::app::shell::model::tests::lessons::{UNITS, unit};
+use crate::app::shell::model::tests::lessons::{LESSONS, lesson_named};
 use crate::app::stage::cluster::model::actions::ClusterAction;
 use crate::app::stage::run::model::branch_message::BranchMsg;
 use crate::app::stage::run::model::effect::Effect;
@@ -22,8 +22,8 @@ const LESSON: &str = "longest-log";
 
 fn open_challenge(storage: &mut Storage) -> Page {
     let mut page = Page::new("", storage);
-    let start = LessonStart { chapter: unit(LESSON).lesson.chapters.len(), ..LessonStart::default() };
-    page.handle(PageMsg::BeginLesson(Box::new(unit(LESSON).clone()), start), 0, storage);
+    let start = LessonStart { chapter: lesson_named(LESSON).chapters.len(), ..LessonStart::default() };
+    page.handle(PageMsg::BeginLesson(Box::new(lesson_named(LESSON).clone()), start), 0, storage);
     page
 }
 
@@ -56,7 +56,7 @@ fn guess_until_solved(format: ChallengeFormat) -> Table {
 
     let mut collection = Collection::open(assignment, storage);
     assert_eq!(collection.add(&[(String::new(), Content::Text(results))], storage), Ok(2));
-    while collection.grade_next(&UNITS) {}
+    while collection.grade_next(&LESSONS) {}
     Report::new(&collection).student_table
 }
 
@@ -83,6 +83,6 @@ fn the_ready_homework_counts_failures_and_its_challenge_takes_several_actions() 
     let homework = Assignment::from_code(code).unwrap();
     assert_eq!(homework.format, ChallengeFormat::WithFailures);
     let challenge =
-        challenges::challenge_unit(homework.challenge_keys()[0], &UNITS).unwrap().challenge.as_ref().unwrap();
+        challenges::challenge_lesson(homework.challenge_keys()[0], &LESSONS).unwrap().challenge.as_ref().unwrap();
     assert!(challenge.cases_and_seeds(false).iter().all(|(case, _)| case.solution.len() >= 4));
 }

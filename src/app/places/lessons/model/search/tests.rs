@@ -1,22 +1,21 @@
 use super::super::terms::{sentences, terms};
 use super::*;
-use crate::lesson::unit;
 use crate::seeds::sample;
 
-fn search(code: &str) -> (Search, Vec<Unit>) {
+fn search(code: &str) -> (Search, Vec<Lesson>) {
     let read = |path: &str| std::fs::read_to_string(path).unwrap();
-    let mut units = unit::all(&read("lessons/all.json"), &read(&format!("lessons/{code}.json"))).unwrap();
-    units.extend(
+    let mut lessons = Lesson::read_all(&read("lessons/all.json"), &read(&format!("lessons/{code}.json"))).unwrap();
+    lessons.extend(
         Story::read("invent-raft", &read("lessons/story.json"), &read(&format!("lessons/{code}-story.json")))
-            .map(Unit::from),
+            .map(Lesson::from),
     );
-    (Search::new(&units), units)
+    (Search::new(&lessons), lessons)
 }
 
 /// The name of a result in `queries.txt`.
-fn name(hit: &Hit, units: &[Unit]) -> String {
+fn name(hit: &Hit, lessons: &[Lesson]) -> String {
     match hit.destination {
-        Destination::Lesson(index, _) => units[index].lesson.name.clone(),
+        Destination::Lesson(index, _) => lessons[index].name.clone(),
         Destination::Page(Target::Variant(name)) => name.into(),
         Destination::Page(Target::Rule(_, rule)) => rule.id.into(),
         Destination::Page(Target::Term(_)) => hit.title.replace(' ', "_"),
@@ -34,8 +33,8 @@ fn most_questions_have_an_answer_first_or_in_the_first_three_results() {
     for file in ["queries", "queries-tuning"] {
         let text = std::fs::read_to_string(format!("tests/app/lessons/{file}.txt")).unwrap();
         let place = |(query, expected): (&str, &str)| {
-            let (search, units) = if query.is_ascii() { &english } else { &chinese };
-            search.find(query).iter().position(|hit| expected.split(' ').any(|it| it == name(hit, units)))
+            let (search, lessons) = if query.is_ascii() { &english } else { &chinese };
+            search.find(query).iter().position(|hit| expected.split(' ').any(|it| it == name(hit, lessons)))
         };
         let places: Vec<_> = text.lines().filter_map(|line| line.split_once(" => ")).map(place).collect();
         let [first, three] = [1, 3].map(|limit| places.iter().flatten().filter(|&&it| it < limit).count());
@@ -83,15 +82,15 @@ fn the_first_result_gives_every_step_of_an_answer() {
 #[test]
 fn a_quoted_sentence_opens_its_chapter() {
     for code in ["en", "zh"] {
-        let (search, units) = search(code);
-        let is_found = |(index, unit): (usize, &Unit)| {
-            let quote = sentences(&unit.wording.chapters.get(1)?.says).into_iter().max_by_key(|text| text.len())?;
+        let (search, lessons) = search(code);
+        let is_found = |(index, lesson): (usize, &Lesson)| {
+            let quote = sentences(&lesson.chapters.get(1)?.wording.says).into_iter().max_by_key(|text| text.len())?;
             let hit = search.find(quote).into_iter().find(|hit| hit.destination == Destination::Lesson(index, 1));
             // An answer that opens the same chapter takes the sentence's place.
-            let is_answer = |text: &str| unit.answers.iter().any(|response| response.answer == text);
+            let is_answer = |text: &str| lesson.answers.iter().any(|response| response.answer == text);
             Some(hit.and_then(|it| it.sentence).is_some_and(|text| text.ends_with(quote) || is_answer(&text)))
         };
-        let listed = units.iter().enumerate().filter(|(_, unit)| unit.is_listed());
+        let listed = lessons.iter().enumerate().filter(|(_, lesson)| lesson.is_listed());
         let all: Vec<_> = sample(listed).filter_map(is_found).collect();
         assert!(10 * all.iter().filter(|&&it| it).count() > 8 * all.len(), "{code}: {all:?}");
     }
@@ -118,13 +117,13 @@ fn the_papers_rules_come_first_unless_kafka_is_named() {
 fn each_question_finds_its_answer_first_and_opens_its_chapter() {
     let mut lost = Vec::new();
     for code in ["en", "zh"] {
-        let (search, units) = search(code);
-        for (index, unit) in sample(units.iter().enumerate()) {
-            for Answer { chapter, questions, answer } in &unit.answers {
+        let (search, lessons) = search(code);
+        for (index, lesson) in sample(lessons.iter().enumerate()) {
+            for Answer { chapter, questions, answer } in &lesson.answers {
                 let first = search.find(&questions[0]).remove(0);
                 if first.sentence.as_ref() == Some(answer) {
                     assert_eq!(first.destination, Destination::Lesson(index, chapter - 1));
-                    assert!(first.title == questions[0] && first.detail.ends_with(&unit.wording.title));
+                    assert!(first.title == questions[0] && first.detail.ends_with(&lesson.title));
                 } else {
                     lost.push((questions[0].clone(), first.title));
                 }
@@ -162,10 +161,10 @@ fn a_variant_is_shown_as_a_change_of_raft() {
 
 #[test]
 fn a_chapter_that_gives_the_answer_is_not_also_quoted() {
-    let (search, units) = search("en");
+    let (search, lessons) = search("en");
     let hits = search.find("split brain");
-    let lesson = units.iter().position(|unit| unit.lesson.name == "two-leaders").unwrap();
-    assert_eq!(hits[0].destination, Destination::Lesson(lesson, 1));
+    let lesson_index = lessons.iter().position(|lesson| lesson.name == "two-leaders").unwrap();
+    assert_eq!(hits[0].destination, Destination::Lesson(lesson_index, 1));
     assert!(hits.iter().filter_map(|hit| hit.sentence.as_ref()).all(|text| !text.contains("known as split brain")));
 }
 
@@ -179,17 +178,17 @@ fn asking_what_a_term_is_shows_its_definition_first() {
 
 #[test]
 fn english_terms_find_chinese_answers() {
-    let (search, units) = search("zh");
-    for (query, lesson) in [
+    let (search, lessons) = search("zh");
+    for (query, lesson_name) in [
         ("split brain", "two-leaders"),
         ("reset election timer", "who-leads"),
         ("log compaction", "snapshots"),
         ("follower read", "leader-reads"),
     ] {
         let first = search.find(query).remove(0);
-        let unit = units.iter().find(|unit| unit.lesson.name == lesson).unwrap();
+        let lesson = lessons.iter().find(|lesson| lesson.name == lesson_name).unwrap();
         assert!(
-            unit.answers.iter().any(|response| first.sentence.as_ref() == Some(&response.answer)),
+            lesson.answers.iter().any(|response| first.sentence.as_ref() == Some(&response.answer)),
             "{query}: {first:?}"
         );
     }
@@ -209,7 +208,7 @@ fn everything_is_found_by_its_title() {
 #[test]
 fn inflections_synonyms_typos_and_unfinished_words_match() {
     assert_eq!(terms("apply reply commit"), terms("applied replies committed"));
-    let (search, units) = search("en");
+    let (search, lessons) = search("en");
     for (query, expected) in [
         ("primary dies", "old-entry"),
         ("votedFor", "vote-on-disk"),
@@ -221,7 +220,7 @@ fn inflections_synonyms_typos_and_unfinished_words_match() {
         ("repairing logs", "log-repair"),
         ("选票瓜分", "split_vote"),
     ] {
-        let found: Vec<_> = search.find(query).iter().take(3).map(|hit| name(hit, &units)).collect();
+        let found: Vec<_> = search.find(query).iter().take(3).map(|hit| name(hit, &lessons)).collect();
         assert!(found.iter().any(|name| name == expected), "{query}: {found:?}");
     }
     for query in ["", "  ", "what is the", "xylophone", "\u{0}é😀"] {

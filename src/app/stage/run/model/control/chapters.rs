@@ -14,15 +14,14 @@ use crate::app::stage::run::model::comparison::ComparedRun;
 use crate::app::stage::run::model::lesson_player::{LessonMsg, LessonPlayer};
 use crate::app::stage::run::model::rhythm::Pacing;
 use crate::explain::entry_on;
-use crate::lesson::unit::Unit;
-use crate::lesson::{Course, LessonStart, Stage, StudentResponse};
+use crate::lesson::{Course, Lesson, LessonStart, Stage, StudentResponse};
 use crate::text::Notice;
 
 impl RunControl<'_> {
     /// Starts a lesson without its stored progress.
-    pub(crate) fn begin_unit(&mut self, unit: Unit, start: LessonStart) {
+    pub(crate) fn begin_lesson(&mut self, lesson: &Lesson, start: LessonStart) {
         self.view_state.close();
-        let course = Course::of_unit(unit, start);
+        let course = Course::new(lesson, start);
         *self.notice = course.is_none().then_some(Notice::NoLesson);
         if let Some(course) = course {
             self.lesson_player.start(course);

@@ -27,7 +27,7 @@ use super::view_state::ViewState;
 use crate::app::common::model::environment::PageEnvironment;
 use crate::app::stage::playback::model::player::PlaybackState;
 use crate::app::stage::saved_runs::model::current::Runs;
-use crate::lesson::unit::Unit;
+use crate::lesson::Lesson;
 use crate::text::Notice;
 
 /// Mutable access to the run and the state around it. The parts are borrowed, because they are public fields of the
@@ -39,7 +39,7 @@ pub struct RunControl<'a> {
     pub protocol_view: &'a mut ProtocolView,
     pub lesson_player: &'a mut LessonPlayer,
     /// The lessons; empty until they have loaded.
-    pub units: &'a [Unit],
+    pub lessons: &'a [Lesson],
     pub toolbar: &'a mut Toolbar,
     pub compared_run: &'a mut Option<ComparedRun>,
     /// The virtual time for which the user's next action is scheduled; `None` to act at once.

@@ -1,6 +1,6 @@
 //! Plays a [walkthrough](crate::lesson::walkthrough::Walkthrough): a presentation that a user has put together, in
 //! which each *step* is a moment of some run or an included lesson. It also starts the goal that a shared link can set.
-//! Both use the lesson player. It plays a [`Course`], which is a sequence of chapters; `units` are the loaded lessons.
+//! Both use the lesson player. It plays a [`Course`], which is a sequence of chapters.
 
 use super::RunControl;
 use crate::app::common::model::environment::PageEnvironment;
@@ -14,7 +14,7 @@ use crate::text::{Failure, Notice};
 impl RunControl<'_> {
     /// Starts a walkthrough. If it includes lessons that have not loaded, it waits for them.
     pub(crate) fn play_walkthrough(&mut self, walkthrough: Walkthrough) {
-        let must_wait = self.units.is_empty() && walkthrough.steps.iter().any(Step::is_lesson);
+        let must_wait = self.lessons.is_empty() && walkthrough.steps.iter().any(Step::is_lesson);
         self.start_walkthrough(walkthrough, /* index */ 0);
         self.lesson_player.awaited_step = must_wait.then_some(0);
         self.report_missing_lesson();
@@ -33,7 +33,7 @@ impl RunControl<'_> {
     }
 
     fn start_walkthrough(&mut self, walkthrough: Walkthrough, step_index: usize) {
-        if let Some(mut course) = Course::of_walkthrough(walkthrough, self.units) {
+        if let Some(mut course) = Course::of_walkthrough(walkthrough, self.lessons) {
             course.go_to(step_index);
             self.lesson_player.start(course);
             self.view_state.close();
@@ -126,7 +126,7 @@ impl RunControl<'_> {
         // Pause the open lesson, because the step's run replaces its run.
         self.lesson_player.go_away();
         if step.is_lesson() {
-            let course = Course::of_walkthrough(Walkthrough::new(String::new(), vec![step.clone()]), self.units);
+            let course = Course::of_walkthrough(Walkthrough::new(String::new(), vec![step.clone()]), self.lessons);
             if let Some(session) = course.and_then(|course| course.open().or_else(|| course.attempt()?.start())) {
                 self.runs.visit(session);
                 *self.compared_run = None;

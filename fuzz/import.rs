@@ -2,7 +2,7 @@
 //! targets and `tests/formats/trace/mutations.rs`.
 
 use raftwerk::reports::logs::ImportedLogs;
-use raftwerk::reports::{TimeMsg, logs};
+use raftwerk::reports::{PlaybackMsg, logs};
 use raftwerk::trace::{Importer, Replay};
 
 /// A form feed separates files. Returns the codes of the violations, if anything was imported.
@@ -32,7 +32,7 @@ pub fn import(logs: &[u8], patterns: &str) -> Option<Vec<&'static str>> {
     // The page replays a recording from its messages, and draws the first violation.
     let page = str::from_utf8(logs).ok().filter(|text| text.contains("\"id\"")).and_then(ImportedLogs::new);
     if let Some(mut page) = page {
-        page.move_time(TimeMsg::GoToStep(u64::MAX));
+        page.move_time(PlaybackMsg::GoToStep(u64::MAX));
     }
     Some(codes)
 }

@@ -189,10 +189,12 @@ fn describe_violation(run: Run) -> Result<(String, Value)> {
     let format_timed_line = |at_us: u64, text: &str| format!("{:8.3} s  {text}\n", at_us as f64 / 1e6);
     let (mut text, mut actions) = (format!("{} is violated:\n", violation.name), Vec::new());
     for explanation in action_explanations(&session) {
-        text +=
-            &format_timed_line(explanation.at_us, &format!("{}  Without it: {}", explanation.act, explanation.without));
+        text += &format_timed_line(
+            explanation.at_us,
+            &format!("{}  Without it: {}", explanation.description, explanation.result_without),
+        );
         actions.push(
-            json!({ "at_us": explanation.at_us.to_string(), "text": explanation.act, "without": explanation.without }),
+            json!({ "at_us": explanation.at_us.to_string(), "text": explanation.description, "without": explanation.result_without }),
         );
     }
     text += &format_timed_line(session.playhead_us(), &violation.text);

@@ -139,8 +139,11 @@ impl Simulation {
     /// of what the state would now be without it.
     pub fn needs(&self) -> Result<NeedsValue, JsValue> {
         let explanations = action_explanations(&self.session).into_iter();
-        let explanations =
-            explanations.map(|need| Need { at_us: v1::Big(need.at_us), act: need.act, without: need.without });
+        let explanations = explanations.map(|need| Need {
+            at_us: v1::Big(need.at_us),
+            act: need.description,
+            without: need.result_without,
+        });
         to_js(&explanations.collect::<Vec<_>>())
     }
 }

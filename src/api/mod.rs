@@ -383,7 +383,7 @@ impl Simulation {
             .filter(|(name, _)| !name.is_empty())
             .collect();
         let leadership_times = costs.led.into_iter().map(|(id, us)| Led { node: id.0 + 1, us: v1::Big(us) }).collect();
-        to_js(&Costs { sent: sent_counts, led: leadership_times, nobody_us: v1::Big(costs.nobody_us) })
+        to_js(&Costs { sent: sent_counts, led: leadership_times, nobody_us: v1::Big(costs.leaderless_us) })
     }
 
     /// Lists the violations of safety properties so far.

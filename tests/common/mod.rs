@@ -3,7 +3,7 @@
 use raftwerk::executor::NEVER;
 use raftwerk::hunt;
 #[allow(unused_imports, reason = "not every test draws settings")]
-pub use raftwerk::hunt::random_record as record;
+pub use raftwerk::hunt::random_cluster as record;
 use raftwerk::raft::{Family, ReplicaId};
 use raftwerk::scenario::Run;
 use raftwerk::session::Session;

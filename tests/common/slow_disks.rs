@@ -3,7 +3,7 @@
 #![allow(dead_code, reason = "each test crate uses some of these functions")]
 
 use crate::unsynced::{commit, crash, elected, wait};
-use raftwerk::hunt::{random_command, random_record};
+use raftwerk::hunt::{random_cluster, random_command};
 use raftwerk::raft::{Family, ProtocolSettings, ReplicaId};
 use raftwerk::scenario::Run;
 use raftwerk::session::Session;
@@ -93,7 +93,7 @@ impl Faults {
 
     /// Even seeds run KRaft.
     pub fn cluster(&mut self, seed: u64) -> Run {
-        let mut run = random_record(seed).with_latest_behaviour();
+        let mut run = random_cluster(seed).with_latest_behaviour();
         if let ProtocolSettings::Classic(raft) = &mut run.protocol {
             raft.off.set_pipelining(self.below(2) == 0);
         }

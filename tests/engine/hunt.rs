@@ -5,8 +5,8 @@
 
 use crate::seeds::{cases, sample};
 use raftwerk::hunt::{
-    Bounds, ExhaustiveSearch, FoundRun, RandomRun, SearchFinding, minimal_cluster, random_record,
-    random_record_without_rule,
+    Bounds, ExhaustiveSearch, FoundRun, RandomRun, SearchFinding, minimal_cluster, random_cluster,
+    random_cluster_without_rule,
 };
 use raftwerk::raft::classic::{self, ChangeEnd};
 use raftwerk::raft::kraft::{Cause, Note};
@@ -31,7 +31,7 @@ fn ten_million_events_with_every_fault_violate_no_safety_property() {
             scope.spawn(|| {
                 while checked.load(Ordering::Relaxed) < wanted {
                     let seed = seeds.fetch_add(1, Ordering::Relaxed);
-                    let mut run = RandomRun::starting_from(random_record(seed));
+                    let mut run = RandomRun::starting_from(random_cluster(seed));
                     if let Some(found) = run.advance(RUN) {
                         panic!("seed {seed}: {:?}\n#{}", found.shows, found.run.to_link());
                     }
@@ -46,7 +46,7 @@ fn ten_million_events_with_every_fault_violate_no_safety_property() {
 #[test]
 fn a_run_with_a_violation_shrinks_to_fewer_than_ten_actions() {
     for (seed, rule) in sample([(0, "one_vote"), (1, "compare_logs"), (3, "check_prev"), (3, "run_once")]) {
-        let mut run = random_record(seed);
+        let mut run = random_cluster(seed);
         run.protocol.switch(rule, false);
         let found =
             RandomRun::starting_from(run).advance(RUN).unwrap_or_else(|| panic!("without {rule} something breaks"));
@@ -66,7 +66,7 @@ fn the_random_runs_cover_the_intended_protocol_events() {
     let mut seen: BTreeMap<&str, u32> = BTreeMap::new();
     // This test only counts what the runs reach, so it uses the same seeds in both tiers.
     for seed in 0..100 {
-        let mut run = RandomRun::starting_from(random_record(seed));
+        let mut run = RandomRun::starting_from(random_cluster(seed));
         while run.events() < RUN && run.step() {
             for event in run.sim().last_step() {
                 let what = match event.what {
@@ -142,7 +142,7 @@ fn disabled_rules_cause_violations_but_no_panics() {
     let mut violated = BTreeSet::new();
     for rule in rules {
         let mut events = 0;
-        for scenario in (0..200).filter_map(|seed| random_record_without_rule(rule, seed)) {
+        for scenario in (0..200).filter_map(|seed| random_cluster_without_rule(rule, seed)) {
             let mut run = RandomRun::starting_from(scenario);
             // The run continues after a violation, because inconsistent states must not cause a panic either.
             while run.events() < 500 && run.step() {}

@@ -2,7 +2,7 @@
 
 use crate::seeds::seeds;
 use crate::unsynced::{HOUR_US, commit, crash, elected, lost_write, power_failure, restart, set_interval};
-use raftwerk::hunt::{random_command, random_record};
+use raftwerk::hunt::{random_cluster, random_command};
 use raftwerk::raft::{Family, Log, ReplicaId};
 use raftwerk::scenario::Run;
 use raftwerk::session::Session;
@@ -65,7 +65,7 @@ fn a_crash_leaves_the_disk_as_it_was_at_the_last_sync() {
     let mut losses = 0;
     for seed in seeds(400) {
         let mut random = Stream::of_link(seed, ReplicaId(22), ReplicaId(23));
-        let mut run = random_record(seed);
+        let mut run = random_cluster(seed);
         let mut plain = Session::from_run(run.clone()).unwrap().sim().clone();
         let interval_us = 200_000 + scale(random.draw(), 2_000_000);
         run.extensions.disk.sync_interval_us = interval_us;
@@ -99,7 +99,7 @@ fn random_faults_with_periodic_syncs_replay_from_their_links() {
     let mut losses = 0;
     for seed in seeds(400) {
         let mut random = Stream::of_link(seed, ReplicaId(22), ReplicaId(23));
-        let mut run = random_record(seed);
+        let mut run = random_cluster(seed);
         run.extensions.disk.sync_interval_us = scale(random.draw(), 3) * 700_000;
         let mut session = Session::from_run(run).unwrap();
         for _ in 0..400 {

@@ -128,7 +128,7 @@ fn figure_7_is_explained_by_the_last_term() {
         nodes.iter().filter(|it| it.can_win).map(|it| wording::short_node_name(&session, it.id)).collect::<Vec<_>>(),
         ["a", "c", "d"]
     );
-    assert_eq!(wording::plain(&session, &nodes[1].says), "This node can win with the votes of a, b, e, f.");
+    assert_eq!(wording::plain(&session, &nodes[1].explanation), "This node can win with the votes of a, b, e, f.");
 }
 
 #[test]

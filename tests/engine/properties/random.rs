@@ -1,6 +1,6 @@
 //! Seeds, random settings and random commands.
 
-use raftwerk::hunt::{random_command, random_record};
+use raftwerk::hunt::{random_cluster, random_command};
 use raftwerk::raft::kraft::Bootstrap;
 use raftwerk::raft::{ProtocolSettings, ReplicaId, ReplicaSet};
 use raftwerk::scenario::Run;
@@ -31,7 +31,7 @@ impl Random {
 
     /// The settings of a hunt, with those varied as well that a hunt leaves at their defaults. All safety rules are on.
     pub fn cluster(&mut self, seed: u64) -> Run {
-        let mut run = random_record(seed);
+        let mut run = random_cluster(seed);
         let subsets = 1 << run.replicas;
         let non_voters = ReplicaSet(self.below(subsets) & self.below(subsets) & !1);
         run.client.poll_state_max_age_ms = self.pick(&[0, 0, 10]);

@@ -334,5 +334,5 @@ fn the_timeline_does_not_grow_with_the_number_of_elections() {
     };
     let timeline =
         raftwerk::reports::logs::leadership_timeline(&at_end(text((2..20_000).map(line).collect::<String>())));
-    assert!((100..=1_000).contains(&(timeline.campaigns.len() + timeline.reigns.len())));
+    assert!((100..=1_000).contains(&(timeline.campaigns.len() + timeline.periods.len())));
 }

@@ -4,7 +4,7 @@ use crate::seeds::seeds;
 use crate::trace::files::{Files, cluster, fault_lines, import, path, table, text, try_import};
 use crate::trace::student::Cluster;
 use raftwerk::raft::{ReplicaId, RoleKind};
-use raftwerk::reports::TimeMsg;
+use raftwerk::reports::PlaybackMsg;
 use raftwerk::reports::logs::{ImportedLogs, leadership_timeline, narration, plain, report, scene};
 use raftwerk::sim::{Stream, scale};
 use raftwerk::trace::{Coverage, Replay, judge};
@@ -134,9 +134,9 @@ fn the_cluster_view_shows_outages_and_nothing_false() {
     let middle_us = replay.trace.events[outage.event].at_us - 6_000_000;
     replay.go_to(replay.at(middle_us));
     assert_eq!(plain(&replay.trace, &narration(&replay).headline), "There is no leader.");
-    let silent: Vec<_> = scene(&replay).nodes.iter().map(|node| node.word == "silent").collect();
+    let silent: Vec<_> = scene(&replay).nodes.iter().map(|node| node.state_word == "silent").collect();
     assert_eq!(silent, [true, false, true], "n4 has not joined yet");
-    assert!(leadership_timeline(&replay).reigns.iter().all(|it| !(it.span_us.0..it.span_us.1).contains(&middle_us)));
+    assert!(leadership_timeline(&replay).periods.iter().all(|it| !(it.span_us.0..it.span_us.1).contains(&middle_us)));
     for position in 0..=replay.trace.events.len() {
         replay.go_to(position);
         let (scene, narration) = (scene(&replay), narration(&replay));
@@ -162,12 +162,12 @@ fn every_moment_can_be_simulated() {
     {
         let mut imported_logs = ImportedLogs::new(log).expect("a log");
         for position in 0..=text(log).sections[0].trace.events.len() {
-            imported_logs.move_time(TimeMsg::GoToStep(position as u64));
+            imported_logs.move_time(PlaybackMsg::GoToStep(position as u64));
             assert!(imported_logs.take_over().unwrap_or_else(|error| panic!("at {position}: {error}")).is_some());
         }
     }
     let mut imported_logs = ImportedLogs::new(&joined("etcd-json")).expect("a log");
-    imported_logs.move_time(TimeMsg::GoToStep(u64::MAX));
+    imported_logs.move_time(PlaybackMsg::GoToStep(u64::MAX));
     let session = imported_logs.take_over().expect("valid").expect("a run");
     assert_eq!((session.run().names.join(" "), session.leader()), ("n1 n3 n4".into(), Some((ReplicaId(1), 7))));
 }

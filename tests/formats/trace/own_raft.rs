@@ -153,7 +153,7 @@ fn a_stopped_node_has_the_same_name_in_every_panel() {
     assert_eq!(report(&import)[0].elections[1].cause_text, "node 0 stopped");
     let mut replay = Replay::new(import.sections[0].trace.clone());
     replay.go_to(3);
-    assert_eq!(scene(&replay).nodes[0].word, "stopped");
+    assert_eq!(scene(&replay).nodes[0].state_word, "stopped");
     assert_eq!(state_table(&replay, &Default::default()).variables[0].cells[0].value, "stopped");
 }
 

@@ -112,7 +112,7 @@ fn the_replay_shows_only_terms_and_entries_that_the_nodes_have() {
     for seed in seeds(20) {
         let mut recording = Recording::new(seed, "", STEPS);
         let lines = recording.lines(false);
-        let mut replay = ImportedLogs::new(&join(&lines)).expect("a log").read.expect("a trace");
+        let mut replay = ImportedLogs::new(&join(&lines)).expect("a log").replay.expect("a trace");
         for (time, states) in &recording.states {
             replay.go_to(lines.partition_point(|line| line.0 <= time + 1e-9));
             for (inferred_node, (term, log)) in

@@ -16,7 +16,7 @@ use crate::sim::{
 /// A run with settings drawn from the seed: 1 to 9 nodes, loss, duplication, reordering and protocol options. Even
 /// seeds run KRaft, and odd seeds run the paper's Raft.
 #[must_use]
-pub fn random_record(seed: u64) -> Run {
+pub fn random_cluster(seed: u64) -> Run {
     // The constants only select a random stream that is independent of the simulation's own.
     let mut random = Stream::of_link(seed ^ 0xa5a5, ReplicaId(20), ReplicaId(21));
     let mut draw_below = |bound| scale(random.draw(), bound);
@@ -57,8 +57,8 @@ pub fn random_record(seed: u64) -> Run {
 /// The cluster for a seed with one rule disabled or varied, or `None` if its protocol does not have the rule. The
 /// settings are adjusted so that the rule takes effect.
 #[must_use]
-pub fn random_record_without_rule(rule: &str, seed: u64) -> Option<Run> {
-    let mut run = random_record(seed);
+pub fn random_cluster_without_rule(rule: &str, seed: u64) -> Option<Run> {
+    let mut run = random_cluster(seed);
     if let ProtocolSettings::Classic(settings) = &mut run.protocol
         && rule.starts_with("lease_")
     {

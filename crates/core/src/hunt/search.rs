@@ -1,6 +1,6 @@
 //! Plays random runs until one violates a safety property or meets a condition.
 
-use super::draw::{random_record, random_record_without_rule};
+use super::draw::{random_cluster, random_cluster_without_rule};
 use super::random::RandomRun;
 use super::replay::{FoundRun, depends_on_rule_change, run_until_condition};
 use crate::raft::Family;
@@ -35,10 +35,10 @@ impl SearchCriteria {
                 // The change may conflict with one that the cluster already has.
                 return run.validate().is_ok().then_some(run);
             }
-            (None, None) => random_record(seed),
+            (None, None) => random_cluster(seed),
             // Three to five nodes are easy to break, and easy to understand.
             (None, Some(rule)) => {
-                random_record_without_rule(rule, seed).filter(|run| (3..=5).contains(&run.replicas))?
+                random_cluster_without_rule(rule, seed).filter(|run| (3..=5).contains(&run.replicas))?
             }
         };
         let matches_family = self.family.is_none_or(|family| family == run.protocol.family());

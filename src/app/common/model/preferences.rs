@@ -15,15 +15,15 @@ pub enum SystemOverride {
 
 /// A change to the display preferences.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum ChoicesMsg {
+pub enum PreferencesMsg {
     /// Cycles through system, dark and light.
     NextTheme,
     /// Cycles through system, off and on.
     NextMotion,
     /// Selects the protocol view or the simple view.
-    Close(bool),
+    ProtocolView(bool),
     /// Turns presentation mode on or off.
-    Projector(bool),
+    Presentation(bool),
 }
 
 /// A value that was selected in *Settings*.
@@ -36,14 +36,14 @@ pub enum Preference {
 
 /// The display preferences.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Choices {
+pub struct Preferences {
     pub is_dark: SystemOverride,
     /// Whether animation is off.
-    pub is_still: SystemOverride,
+    pub reduces_motion: SystemOverride,
     /// Whether the protocol view is shown.
-    pub is_close: bool,
+    pub is_protocol_view: bool,
     /// Presentation mode. It is not stored.
-    pub is_projector: bool,
+    pub is_presenting: bool,
 }
 
 impl SystemOverride {
@@ -76,7 +76,7 @@ impl SystemOverride {
 /// none, or if preferences in the current format exist.
 ///
 /// The old format is six numbers: theme, motion, hidden panels, two panel sizes (which are ignored) and hidden kinds.
-pub(crate) fn preview_release_preferences(environment: &dyn PageEnvironment) -> Option<(Choices, TrafficKinds)> {
+pub(crate) fn preview_release_preferences(environment: &dyn PageEnvironment) -> Option<(Preferences, TrafficKinds)> {
     const LOGS_AND_TIME_PANELS: u8 = 0b110;
     let text = environment.item("page.0").filter(|_| environment.read(Slot::Choices).is_none())?;
     let field = |index| text.split(' ').nth(index).and_then(|field| field.parse::<u8>().ok());
@@ -89,19 +89,19 @@ pub(crate) fn preview_release_preferences(environment: &dyn PageEnvironment) -> 
     let shows_protocol_view =
         field(2).is_some_and(|hidden_panels| hidden_panels & LOGS_AND_TIME_PANELS != LOGS_AND_TIME_PANELS);
     let hidden = (0..TRAFFIC_CATEGORIES).filter(|kind| field(5).is_some_and(|bits| bits >> kind & 1 == 1));
-    let choices = Choices {
+    let choices = Preferences {
         is_dark: override_at(0),
-        is_still: override_at(1),
-        is_close: shows_protocol_view,
-        ..Choices::default()
+        reduces_motion: override_at(1),
+        is_protocol_view: shows_protocol_view,
+        ..Preferences::default()
     };
     Some((choices, hidden.fold(TrafficKinds::default(), TrafficKinds::toggled)))
 }
 
-impl Choices {
+impl Preferences {
     /// The stored preferences, or the defaults.
     #[must_use]
-    pub fn kept(environment: &dyn PageEnvironment) -> Self {
+    pub fn load(environment: &dyn PageEnvironment) -> Self {
         if let Some((choices, _)) = preview_release_preferences(environment) {
             return choices;
         }
@@ -113,19 +113,19 @@ impl Choices {
         let (is_dark, reduces_motion) = (next_override(), next_override());
         Self {
             is_dark,
-            is_still: reduces_motion,
-            is_close: next_override() == SystemOverride::Yes,
-            is_projector: false,
+            reduces_motion: reduces_motion,
+            is_protocol_view: next_override() == SystemOverride::Yes,
+            is_presenting: false,
         }
     }
 
     /// Applies a change and stores the result.
-    pub fn update(&mut self, msg: ChoicesMsg, environment: &mut dyn PageEnvironment) {
+    pub fn update(&mut self, msg: PreferencesMsg, environment: &mut dyn PageEnvironment) {
         match msg {
-            ChoicesMsg::NextTheme => self.is_dark = self.is_dark.next(),
-            ChoicesMsg::NextMotion => self.is_still = self.is_still.next(),
-            ChoicesMsg::Close(shows_protocol_view) => self.is_close = shows_protocol_view,
-            ChoicesMsg::Projector(is_presenting) => self.is_projector = is_presenting,
+            PreferencesMsg::NextTheme => self.is_dark = self.is_dark.next(),
+            PreferencesMsg::NextMotion => self.reduces_motion = self.reduces_motion.next(),
+            PreferencesMsg::ProtocolView(shows_protocol_view) => self.is_protocol_view = shows_protocol_view,
+            PreferencesMsg::Presentation(is_presenting) => self.is_presenting = is_presenting,
         }
         self.store(environment);
     }
@@ -133,16 +133,16 @@ impl Choices {
     pub(crate) fn set_preference(&mut self, preference: Preference, environment: &mut dyn PageEnvironment) {
         match preference {
             Preference::DarkTheme(system_override) => self.is_dark = system_override,
-            Preference::ReducedMotion(system_override) => self.is_still = system_override,
-            Preference::Presentation(is_on) => self.is_projector = is_on,
+            Preference::ReducedMotion(system_override) => self.reduces_motion = system_override,
+            Preference::Presentation(is_on) => self.is_presenting = is_on,
         }
         self.store(environment);
     }
 
     /// Stores three digits, for the dark theme, reduced motion and the protocol view. `0 1 2` means system, yes and no.
     fn store(self, environment: &mut dyn PageEnvironment) {
-        let protocol_view = if self.is_close { SystemOverride::Yes } else { SystemOverride::No };
-        let codes = [self.is_dark, self.is_still, protocol_view].map(SystemOverride::stored_code);
+        let protocol_view = if self.is_protocol_view { SystemOverride::Yes } else { SystemOverride::No };
+        let codes = [self.is_dark, self.reduces_motion, protocol_view].map(SystemOverride::stored_code);
         environment.write(Slot::Choices, &codes.join(" "));
     }
 }

@@ -99,10 +99,10 @@ impl Report {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Counterexample {
     /// The fragment of its link.
-    pub run: String,
+    pub link: String,
     /// A description of the violation or the condition that the run reaches.
-    pub says: String,
+    pub description: String,
     /// The number of actions in the run.
-    pub acts: usize,
-    pub events: u64,
+    pub action_count: usize,
+    pub event_count: u64,
 }

@@ -27,7 +27,7 @@ pub struct Candidacy {
     /// Whether the node is the current leader or can win an election.
     pub can_win: bool,
     /// The votes that the node would receive, or the reason why it cannot win. The sentence calls the node "it".
-    pub says: Sentence,
+    pub explanation: Sentence,
 }
 
 /// Whether the sentence for an obstacle compares the votes that a node can get with those that it needs.
@@ -148,7 +148,7 @@ impl<'a> Answerer<'a> {
             id,
             can_win: can_be_elected
                 || answer == QuestionAnswer::Leads && !is_stale_leader && later_term_voters.is_none(),
-            says: self.phrases.join(std::iter::once(explanation).chain(disk_note).chain(suppression_note)),
+            explanation: self.phrases.join(std::iter::once(explanation).chain(disk_note).chain(suppression_note)),
         }
     }
 
@@ -225,7 +225,7 @@ impl<'a> Answerer<'a> {
     pub(crate) fn election_prospects(&self) -> Sentence {
         let mut possible_winners = ReplicaSet::default();
         let mut groups: Vec<(ReplicaSet, Sentence)> = Vec::new();
-        for Candidacy { id, can_win, says: prospect_text } in self.sim.ids().map(|id| self.candidacy(id)) {
+        for Candidacy { id, can_win, explanation: prospect_text } in self.sim.ids().map(|id| self.candidacy(id)) {
             match groups.iter_mut().find(|(_, group_text)| *group_text == prospect_text) {
                 _ if can_win && self.sim.status(id).is_some_and(|status| status.role != RoleKind::Leader) => {
                     possible_winners.insert(id);

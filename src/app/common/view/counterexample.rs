@@ -39,7 +39,7 @@ pub struct RequiredAction {
     /// The time of the action, in microseconds.
     pub at_us: u64,
     /// A description of the action.
-    pub act: String,
+    pub description: String,
     /// The headline at the end of the run if the action is omitted.
-    pub without: String,
+    pub result_without: String,
 }

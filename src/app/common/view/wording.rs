@@ -242,7 +242,7 @@ pub fn answer_code(session: &Session, question: Question) -> QuestionAnswer {
 #[must_use]
 pub fn answer(session: &Session, question: Question) -> Sentence {
     match question {
-        Question::WhyNotElected { replica } => answerer(session).candidacy(replica).says,
+        Question::WhyNotElected { replica } => answerer(session).candidacy(replica).explanation,
         Question::WhyNobodyElected => answerer(session).election_prospects(),
         Question::WhyNotCommitted { offset } if let Some(entry) = entry_at(session.sim(), offset) => {
             entry_answer(session, offset, entry)

@@ -16,7 +16,7 @@ pub struct Costs {
     /// Each leader with its total time as leader in microseconds, in the order of their first leadership.
     pub led: Vec<(ReplicaId, u64)>,
     /// The time without a leader, in microseconds.
-    pub nobody_us: u64,
+    pub leaderless_us: u64,
 }
 
 /// Computes the statistics from `from_us`, in global microseconds, to the playhead.
@@ -35,7 +35,7 @@ pub fn costs(session: &Session, from_us: u64) -> Costs {
     let (mut led, mut nobody_us) = (Vec::<(ReplicaId, u64)>::new(), 0);
     // Leadership periods are ordered by their start. All time before `counted_until_us` has been accounted for.
     let mut counted_until_us = from_us;
-    for LeaderPeriod { node, span_us: (begins_us, ends_us), .. } in leadership_timeline(session).reigns {
+    for LeaderPeriod { node, span_us: (begins_us, ends_us), .. } in leadership_timeline(session).periods {
         let (begins_us, ends_us) = (begins_us.max(from_us), ends_us.min(now_us));
         if begins_us >= ends_us {
             continue;
@@ -53,6 +53,6 @@ pub fn costs(session: &Session, from_us: u64) -> Costs {
         span_us: (from_us, now_us),
         sent: std::array::from_fn(|category| (category_names[category], sent[category])),
         led,
-        nobody_us,
+        leaderless_us: nobody_us,
     }
 }

@@ -5,7 +5,7 @@ use crate::app::common::ui::button::{Button, ButtonKind, ButtonSize};
 use crate::app::common::ui::form::use_form;
 use crate::app::common::view::wording;
 use crate::app::stage::cluster::model::actions::ClusterAction;
-use crate::app::stage::playback::model::player::TimeMsg;
+use crate::app::stage::playback::model::player::PlaybackMsg;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::membership::Membership;
 use crate::app::stage::run::model::toolbar::ToolbarMsg;
@@ -106,7 +106,7 @@ fn controls(&PanelContext { run, session, on_effect, .. }: &PanelContext<'_>, me
         let (on_effect, leader) = (on_effect.clone(), membership.leader);
         move |_| {
             on_effect.emit(Effect::Act(ClusterAction::WriteHere(leader)));
-            on_effect.emit(Effect::Playback(TimeMsg::Until(Condition::Committed { node: leader.0 + 1, offset })));
+            on_effect.emit(Effect::Playback(PlaybackMsg::Until(Condition::Committed { node: leader.0 + 1, offset })));
         }
     };
     html! {
@@ -140,7 +140,7 @@ fn controls(&PanelContext { run, session, on_effect, .. }: &PanelContext<'_>, me
 }
 
 pub fn panel(context @ &PanelContext { session, on_effect, .. }: &PanelContext<'_>) -> Html {
-    let run_until_leader = on_effect.reform(|_| Effect::Playback(TimeMsg::Until(Condition::Leaders(1))));
+    let run_until_leader = on_effect.reform(|_| Effect::Playback(PlaybackMsg::Until(Condition::Leaders(1))));
     html! {
         <section class="membership" aria-label={label!("members")}>
             { close_panel_button(on_effect) }

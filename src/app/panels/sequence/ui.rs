@@ -18,7 +18,7 @@ use crate::app::stage::cluster::ui::term_colours::term_class;
 use crate::app::stage::cluster::view::arrows::Route;
 use crate::app::stage::cluster::view::placement::Point;
 use crate::app::stage::cluster::view::shapes::{cross, translation};
-use crate::app::stage::playback::model::player::TimeMsg;
+use crate::app::stage::playback::model::player::PlaybackMsg;
 use crate::app::stage::run::model::context::RunContext;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::protocol_view::ProtocolMsg;
@@ -102,8 +102,8 @@ fn arrow(message: &Message, route: &Route, props: &SequenceProps) -> Html {
         End::Lost(end_step) => (Some(end_step), label!("sequence-lost", event = end_step, message = description)),
         End::InFlight => (None, label!("sequence-in-flight", message = description)),
     };
-    let select = Effect::View(ViewMsg::Choose(Some(Selected::Message((from, to, number, false)))));
-    let effect = end_step.map_or(select, |end_step| Effect::Playback(TimeMsg::GoToStep(end_step)));
+    let select = Effect::View(ViewMsg::Select(Some(Selected::Message((from, to, number, false)))));
+    let effect = end_step.map_or(select, |end_step| Effect::Playback(PlaybackMsg::GoToStep(end_step)));
     let class = classes!(
         "call",
         term_class(message.term),
@@ -134,7 +134,7 @@ fn marker_circle(number: usize, marker: &Marker, diagram: &Diagram<'_>, on_effec
     html! {
         <g
             class={classes!("marker", marker.is_cause.then_some("cause"))}
-            onclick={click_handler(Effect::Playback(TimeMsg::GoToStep(marker.step)), on_effect)}
+            onclick={click_handler(Effect::Playback(PlaybackMsg::GoToStep(marker.step)), on_effect)}
         >
             if marker.node.is_none() {
                 <path d={format!("M{} {}V{}", px(x), px(line_top), px(line_bottom))} />
@@ -262,7 +262,7 @@ pub fn diagram_controls(
     let zoom_handler =
         |shows_more_events: bool| click_handler(Effect::Protocol(ProtocolMsg::Zoom(shows_more_events)), on_effect);
     let on_seek =
-        on_effect.reform(|event| Effect::Playback(TimeMsg::GoToStep(input_value(&event).parse().unwrap_or(0))));
+        on_effect.reform(|event| Effect::Playback(PlaybackMsg::GoToStep(input_value(&event).parse().unwrap_or(0))));
     // Shows or hides one kind of message. A kind that the protocol lacks has an empty name.
     let filter_button = |(kind_index, name): (usize, &str)| {
         (!name.is_empty()).then(|| {
@@ -270,8 +270,8 @@ pub fn diagram_controls(
                 <Button
                     kind={ButtonKind::Row}
                     size={ButtonSize::Small}
-                    pressed={!run.view_state.hidden.has(kind_index)}
-                    onclick={click_handler(Effect::View(ViewMsg::Kind(kind_index)), on_effect)}
+                    pressed={!run.view_state.hidden_traffic.has(kind_index)}
+                    onclick={click_handler(Effect::View(ViewMsg::ToggleTraffic(kind_index)), on_effect)}
                 >
                     { name.to_owned() }
                 </Button>

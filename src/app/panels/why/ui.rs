@@ -15,7 +15,7 @@ use crate::app::panels::why::view::focus::inquire;
 use crate::app::panels::why::view::remarks::{cause_names, general_reason, remark};
 use crate::app::panels::why::view::text::{link_sentence, question, title};
 use crate::app::stage::cluster::view::placement::Point;
-use crate::app::stage::playback::model::player::TimeMsg;
+use crate::app::stage::playback::model::player::PlaybackMsg;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::view_state::Overlay;
 use crate::app::stage::run::ui::PanelContext;
@@ -40,7 +40,7 @@ fn sentences(inquiry: &Inquiry, cause_chain: &Chain, navigation: Option<(u64, &C
                         kind={ButtonKind::Row}
                         size={ButtonSize::Small}
                         current={(chain_link.step == position).then_some("true")}
-                        onclick={click_handler(Effect::Playback(TimeMsg::GoToStep(chain_link.step)), on_effect)}
+                        onclick={click_handler(Effect::Playback(PlaybackMsg::GoToStep(chain_link.step)), on_effect)}
                     >
                         { text }
                     </Button>
@@ -159,7 +159,7 @@ pub fn diagram_view(
     let count_label =
         label!("why-count", count = cause_sequence.events.len(), total = explanation.inquiry.session().position());
     let (shown_sequence, markers) = if explanation.shows_all_events {
-        (sequence(session, run.protocol_view.event_count(size.0 / rem), run.view_state.hidden), Vec::new())
+        (sequence(session, run.protocol_view.event_count(size.0 / rem), run.view_state.hidden_traffic), Vec::new())
     } else {
         (cause_sequence, markers)
     };

@@ -1,8 +1,5 @@
 //! The simulator's update function. [`Page::handle`] passes a message to its feature and applies the effects that the
 //! feature returns. [`Page::synchronise`] then brings everything that depends on the state up to date.
-//!
-//! In [`Page`], `time` is the playback state, `look` the state of the view, `school` the lesson player, `choices` the
-//! stored preferences, and `traced` the imported log.
 
 use super::message::PageMsg;
 use super::page::Page;
@@ -28,7 +25,7 @@ impl Page {
         narration_word_count: usize,
         environment: &mut dyn PageEnvironment,
     ) -> Redraw {
-        let shows_imported_log = self.traced.is_some();
+        let shows_imported_log = self.imported_logs.is_some();
         if shows_imported_log && !msg.applies_to_imported_log() {
             return Redraw::Nothing;
         }
@@ -53,7 +50,7 @@ impl Page {
                 return if self.is_testing_causes() { Redraw::Nothing } else { Redraw::All };
             }
             PageMsg::Why(msg) => {
-                self.time.stop();
+                self.playback.stop();
                 let effect = session.and_then(|session| self.panels.why.update(msg, session));
                 self.apply_all(effect, environment);
             }
@@ -88,11 +85,11 @@ impl Page {
             PageMsg::WhatIf(msg) => jobs::update_what_if(self, msg, environment),
             PageMsg::FindViolation(msg) => jobs::update_violation_search(self, msg, environment),
             PageMsg::CheckLogs(msg) => self.update_logs(msg, environment),
-            PageMsg::Choices(msg) => self.choices.update(msg, environment),
-            PageMsg::SetPreference(preference) => self.choices.set_preference(preference, environment),
+            PageMsg::Preferences(msg) => self.preferences.update(msg, environment),
+            PageMsg::SetPreference(preference) => self.preferences.set_preference(preference, environment),
             PageMsg::StartRecording(first_event, last_event) => {
                 // Skip the rest of a lesson's narrated playback, which would go on beyond the recorded range.
-                self.apply_all(self.school.unfinished_passage().map(|_| Effect::SkipBeats), environment);
+                self.apply_all(self.lesson_player.unfinished_passage().map(|_| Effect::SkipBeats), environment);
                 let effects =
                     self.runs.session_mut().map(|session| self.recording.start(first_event, last_event, session));
                 self.apply_all(effects.into_iter().flatten(), environment);
@@ -117,7 +114,7 @@ impl Page {
             PageMsg::TabHidden(is_hidden) => {
                 let was_hidden = std::mem::replace(&mut self.navigation.is_tab_hidden, is_hidden);
                 // Playback stood still while the tab was hidden, which the returning user is told.
-                if was_hidden && !is_hidden && self.time.is_going() {
+                if was_hidden && !is_hidden && self.playback.is_active() {
                     self.notice = Some(Notice::WasHidden);
                 }
                 self.save_run(environment);
@@ -135,9 +132,9 @@ impl Page {
 
     /// Advances the playback of the imported log, or else of the run, by one animation frame.
     fn tick(&mut self, elapsed_ms: f64, narration_word_count: usize, environment: &mut dyn PageEnvironment) -> Redraw {
-        let redraw = match (self.is_moving(), &mut self.traced) {
+        let redraw = match (self.is_moving(), &mut self.imported_logs) {
             (_, Some(log)) => {
-                let has_changed = log.tick(elapsed_ms * self.time.pace().log_replay_speed());
+                let has_changed = log.tick(elapsed_ms * self.playback.pace().log_replay_speed());
                 if has_changed { Redraw::All } else { Redraw::Nothing }
             }
             (false, None) => Redraw::Nothing,
@@ -177,7 +174,7 @@ impl Page {
 
     /// Resets the forms of a panel that was closed. A panel that is only covered keeps them.
     fn sync_panel_forms(&mut self, environment: &mut dyn PageEnvironment) {
-        let overlay = self.look.run_panel();
+        let overlay = self.view_state.run_panel();
         if std::mem::replace(&mut self.panels.overlay, overlay) != overlay {
             self.panels.fields = Fields::default();
             // Opening *Share* dismisses the notice that an action has created a new branch.

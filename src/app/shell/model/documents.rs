@@ -4,9 +4,6 @@
 //!
 //! This file opens documents, passes on the editors' messages, and returns a reloaded tab to the document that it
 //! showed.
-//!
-//! Among the fields of [`Page`], `author` is the walkthrough editor, `editor` is what the state editor displays, `look`
-//! is the view state, and `school` plays lessons.
 
 use super::page::Page;
 use crate::app::common::model::environment::PageEnvironment;
@@ -71,14 +68,14 @@ impl Page {
                 let rejection_effect = self.state_editor.open_document(TableDocument::new(table), environment);
                 self.apply_all(rejection_effect, environment);
                 self.editor = self.state_editor.refresh_editor();
-                self.look.show(Overlay::STATE_EDITOR);
+                self.view_state.show(Overlay::STATE_EDITOR);
             }
         }
         Ok(true)
     }
 
     fn active_editor(&self) -> Option<EditorKind> {
-        match self.look.overlay() {
+        match self.view_state.overlay() {
             Overlay::STATE_EDITOR => Some(EditorKind::Table),
             Overlay::Walkthrough => Some(EditorKind::Walkthrough),
             _ => None,
@@ -199,7 +196,7 @@ impl Page {
     /// Stores which document is on screen, if that has changed.
     pub(crate) fn save_open_document(&mut self, environment: &mut dyn PageEnvironment) {
         // While *Share* is open, remember the editor from which it was opened.
-        if self.look.run_panel() != Overlay::Share {
+        if self.view_state.run_panel() != Overlay::Share {
             self.documents.editor = self.active_editor();
         }
         if self.active_editor() != Some(EditorKind::Walkthrough) {
@@ -214,7 +211,7 @@ impl Page {
         };
         if open_document.editor.is_some() || open_document.playing.is_some() {
             open_document.fragment = environment.fragment();
-            let linked_lesson = self.school.latest().filter(|_| environment.has_parameter("lesson"));
+            let linked_lesson = self.lesson_player.latest().filter(|_| environment.has_parameter("lesson"));
             open_document.lesson = linked_lesson.map(|course| course.name().to_owned());
             // A run that is neither saved nor named in the URL can be restored only from the editor's selected step.
             open_document.shows_step = open_document.editor == Some(EditorKind::Walkthrough)
@@ -262,7 +259,7 @@ impl Page {
 
     /// Shows the document from before a reload again, once the link or the lesson in the URL is open.
     pub(crate) fn return_to_document(&mut self, environment: &mut dyn PageEnvironment) {
-        let lesson_name = self.school.lesson().map(|course| course.name().to_owned());
+        let lesson_name = self.lesson_player.lesson().map(|course| course.name().to_owned());
         if lesson_name.is_none() && environment.has_parameter("lesson") {
             return;
         }
@@ -277,8 +274,8 @@ impl Page {
             self.apply_all(self.author.effect_showing_selection(), environment);
         }
         match open_document.editor {
-            Some(EditorKind::Walkthrough) => self.look.show(Overlay::Walkthrough),
-            Some(EditorKind::Table) => self.look.show(Overlay::STATE_EDITOR),
+            Some(EditorKind::Walkthrough) => self.view_state.show(Overlay::Walkthrough),
+            Some(EditorKind::Table) => self.view_state.show(Overlay::STATE_EDITOR),
             None => {}
         }
     }

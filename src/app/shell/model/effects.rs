@@ -1,18 +1,15 @@
 //! Applies [`Effect`]s, with which features ask for changes to the state that they share, such as the run, the playback
 //! and the open panel. Most are passed on to [`Page::control`].
-//!
-//! Among the fields of [`Page`], `look` is the view state, `school` the lesson player, `traced` the imported logs,
-//! `time` the playback state, and `choices` the user's preferences.
 
 use super::option_change;
 use super::page::Page;
 use super::worker::jobs;
 use crate::app::common::model::environment::PageEnvironment;
 use crate::app::common::model::fields::Fields;
-use crate::app::common::model::preferences::ChoicesMsg;
+use crate::app::common::model::preferences::PreferencesMsg;
 use crate::app::stage::cluster::model::actions::commands;
 use crate::app::stage::election::model::{ElectionInput, restart};
-use crate::app::stage::playback::model::player::TimeMsg;
+use crate::app::stage::playback::model::player::PlaybackMsg;
 use crate::app::stage::playback::model::round::Round;
 use crate::app::stage::run::model::branch_message::BranchMsg;
 use crate::app::stage::run::model::effect::Effect;
@@ -22,10 +19,10 @@ use crate::app::stage::saved_runs::model::current::RunsMsg;
 use crate::text::{Failure, Notice};
 
 /// Makes *Step* and *Back* move by a single event in the protocol view, which shows a run in full detail.
-const fn with_step_size(msg: TimeMsg, is_protocol_view: bool) -> TimeMsg {
+const fn with_step_size(msg: PlaybackMsg, is_protocol_view: bool) -> PlaybackMsg {
     match msg {
-        TimeMsg::Step { .. } if is_protocol_view => TimeMsg::Step { is_event: true },
-        TimeMsg::Back { .. } if is_protocol_view => TimeMsg::Back { is_event: true },
+        PlaybackMsg::Step { .. } if is_protocol_view => PlaybackMsg::Step { is_event: true },
+        PlaybackMsg::Back { .. } if is_protocol_view => PlaybackMsg::Back { is_event: true },
         other => other,
     }
 }
@@ -50,12 +47,12 @@ impl Page {
         // After an action on the run, Ctrl+Z undoes that action, even if the walkthrough editor is open.
         self.documents.undo_targets_run |=
             matches!(effect, Effect::Perform(_) | Effect::PerformExactly(_) | Effect::Toolbar(_));
-        let is_protocol_view = self.look.is_close;
+        let is_protocol_view = self.view_state.is_protocol_view;
         match effect {
             // While an imported log is open, the playback buttons move through it instead of the run.
-            Effect::Playback(msg) => match (with_step_size(msg, is_protocol_view), &mut self.traced) {
+            Effect::Playback(msg) => match (with_step_size(msg, is_protocol_view), &mut self.imported_logs) {
                 (msg, None) => self.control().update_playback(msg, environment),
-                (TimeMsg::Pace(pace), Some(_)) => self.time.set_pace(pace),
+                (PlaybackMsg::Pace(pace), Some(_)) => self.playback.set_pace(pace),
                 (msg, Some(imported_logs)) => imported_logs.move_time(msg),
             },
             Effect::RunNextTask(node) => self.control().run_next_task(node, environment),
@@ -70,8 +67,8 @@ impl Page {
                 self.control().play_walkthrough(*walkthrough);
             }
             Effect::GoToWalkthroughStep(number) => {
-                (self.notice, self.look.explained) = (None, None);
-                self.look.close();
+                (self.notice, self.view_state.explained) = (None, None);
+                self.view_state.close();
                 self.control().go_to_walkthrough_step(number);
             }
             Effect::GoToChapter(index) => self.control().go_to_chapter(index),
@@ -87,14 +84,14 @@ impl Page {
                 self.control().ask_live(sharing.route);
             }
             Effect::ShowLiveCode(is_shown) => {
-                if let Some(live) = &mut self.look.live_question {
+                if let Some(live) = &mut self.view_state.live_question {
                     live.shows_code = is_shown;
                 }
             }
             Effect::CloseLiveQuestion => self.control().close_live_question(),
             Effect::BackToQuestion => self.control().return_to_question(),
             Effect::WatchFromStart => self.control().watch_from_start(),
-            Effect::ToggleProse => self.look.hides_prose ^= true,
+            Effect::ToggleProse => self.view_state.hides_prose ^= true,
             Effect::EndWalkthrough => self.control().end_walkthrough(),
             Effect::PlayBranch { from, session, name } => self.control().play_branch(from, *session, name, environment),
             Effect::Act(action) => self.apply(Effect::perform(self.context().commands(action, 0)), environment),
@@ -106,16 +103,16 @@ impl Page {
             Effect::PerformExactly(actions) => self.control().perform_exactly(&actions, environment),
             Effect::Toolbar(msg) => self.control().update_toolbar(msg, environment),
             Effect::Perform(actions) => self.control().perform_actions(actions, environment),
-            Effect::Schedule(at_us) => self.later_us = at_us,
+            Effect::Schedule(at_us) => self.schedule_at_us = at_us,
             Effect::Unschedule(plan) => self.control().unschedule(plan, environment),
             // A round has changed nothing until its first wave arrives.
-            Effect::Branches(BranchMsg::Undo) if self.time.round().is_some_and(Round::is_at_first_wave) => {
-                self.time.stop();
+            Effect::Branches(BranchMsg::Undo) if self.playback.round().is_some_and(Round::is_at_first_wave) => {
+                self.playback.stop();
             }
             // With no edit left, *Undo* returns to the previous run.
             Effect::Branches(BranchMsg::Undo)
                 if self.session().is_some_and(|session| session.to_undo().is_none())
-                    && self.school.course().is_none()
+                    && self.lesson_player.course().is_none()
                     && self.runs.has_back(environment) =>
             {
                 self.open(RunsMsg::Back, environment);
@@ -124,41 +121,43 @@ impl Page {
             Effect::Rename(title) => self.control().rename_run(title, environment),
             Effect::Lesson(LessonMsg::Resume) => self.resume_lesson(environment),
             Effect::Lesson(msg) => {
-                self.look.explained = None;
+                self.view_state.explained = None;
                 self.control().update_lesson(msg);
                 // A goal is a task that came with a shared run. It has no lesson that could keep the attempt, so the
                 // attempt is saved as the user's own run.
                 if self.runs.task_attempt().is_some()
-                    && self.school.latest().is_some_and(|course| course.goal().is_some())
+                    && self.lesson_player.latest().is_some_and(|course| course.goal().is_some())
                 {
                     self.control().save_edit(environment);
                 }
             }
             Effect::Challenge(msg) => self.control().update_challenge(msg),
             // If a lesson asks the student to select something, the guard takes the selection as the answer.
-            Effect::View(ViewMsg::Choose(Some(selected))) if self.control().answer_by_selecting(selected) => {}
+            Effect::View(ViewMsg::Select(Some(selected))) if self.control().answer_by_selecting(selected) => {}
             Effect::View(msg) => {
-                // The choice between the simple and the protocol view (`Closer`) is stored. The message filter (`Kind`)
-                // is not, but saving replaces preferences in the old format, whose filter would otherwise return.
-                let changes_preference = matches!(msg, ViewMsg::Closer | ViewMsg::Kind(_)) && self.traced.is_none();
-                self.look.update(msg);
+                // The choice between the simple and the protocol view is stored. The message filter is not,
+                // but saving replaces preferences in the old format, whose filter would otherwise return.
+                let changes_preference = matches!(msg, ViewMsg::ToggleProtocolView | ViewMsg::ToggleTraffic(_))
+                    && self.imported_logs.is_none();
+                self.view_state.update(msg);
                 if changes_preference {
-                    self.choices.update(ChoicesMsg::Close(self.look.is_close), environment);
+                    self.preferences
+                        .update(PreferencesMsg::ProtocolView(self.view_state.is_protocol_view), environment);
                 }
             }
-            Effect::Show(overlay) => self.look.show(overlay),
-            Effect::Toggle(overlay) => self.look.toggle(overlay),
+            Effect::Show(overlay) => self.view_state.show(overlay),
+            Effect::Toggle(overlay) => self.view_state.toggle(overlay),
             Effect::ShowDisk(node) => {
-                self.look.show(Overlay::Disks);
-                (self.look.disk_node, self.panels.fields) = (node, Fields::default());
+                self.view_state.show(Overlay::Disks);
+                (self.view_state.disk_node, self.panels.fields) = (node, Fields::default());
             }
             Effect::ShowPane(pane) => self.control().show_pane(pane),
             Effect::Protocol(msg) => self.protocol_view.update(msg),
             Effect::Maximise(is_maximised) => self.protocol_view.is_maximised = is_maximised,
-            Effect::Inspect(event) => self.look.select_event(event),
+            Effect::Inspect(event) => self.view_state.select_event(event),
             Effect::InspectAt(position, event) => {
-                self.control().update_playback(TimeMsg::GoToStep(position), environment);
-                self.look.select_event(event);
+                self.control().update_playback(PlaybackMsg::GoToStep(position), environment);
+                self.view_state.select_event(event);
             }
             Effect::SetViewpoint(viewpoint) => self.control().set_viewpoint(viewpoint),
             // This warning follows the attempt to open its file, and must not hide an error from that.

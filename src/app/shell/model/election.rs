@@ -7,7 +7,7 @@ use super::places::SetAside;
 use crate::app::common::model::environment::PageEnvironment;
 use crate::app::stage::cluster::model::actions::commands;
 use crate::app::stage::election::model::{ElectionInput, is_by_hand, undo};
-use crate::app::stage::playback::model::player::TimeMsg;
+use crate::app::stage::playback::model::player::PlaybackMsg;
 use crate::app::stage::run::model::view_state::Overlay;
 use crate::session::{BRANCHES_MAX, Session};
 use crate::text::Notice;
@@ -24,8 +24,8 @@ impl Page {
         self.set_sandbox_aside();
         self.clear_stage(environment);
         self.runs.visit_election(session);
-        // This screen always has the simple view, never the detailed protocol view (`is_close`).
-        (self.look.is_close, self.notice) = (false, None);
+        // This screen always has the simple view, never the detailed protocol view.
+        (self.view_state.is_protocol_view, self.notice) = (false, None);
         self.save_run(environment);
     }
 
@@ -42,14 +42,16 @@ impl Page {
                 self.control().perform_actions(commands, environment);
                 self.notice.take_if(|notice| matches!(notice, Notice::OtherFuture(_)));
             }
-            ElectionInput::GoTo(position) => self.control().update_playback(TimeMsg::GoToStep(position), environment),
+            ElectionInput::GoTo(position) => {
+                self.control().update_playback(PlaybackMsg::GoToStep(position), environment)
+            }
             ElectionInput::Undo => self.edit_election(undo, environment),
             ElectionInput::Nothing => {}
         }
     }
 
     pub(super) fn edit_election(&mut self, edit: fn(&mut Session), environment: &mut dyn PageEnvironment) {
-        self.time.end_watching();
+        self.playback.end_watching();
         self.runs.session_mut().into_iter().for_each(edit);
         self.notice = None;
         self.save_run(environment);
@@ -59,9 +61,9 @@ impl Page {
     /// embedding page has started playback, or a search has opened a panel.
     pub(super) fn move_election_to_sandbox_if_needed(&mut self, environment: &mut dyn PageEnvironment) {
         let Some(session) = self.runs.election().filter(|_| self.session().is_some()) else { return };
-        let has_panel = !matches!(self.look.run_panel(), Overlay::None | Overlay::Share);
-        let is_protocol_view = self.look.is_close;
-        let is_playing = self.time.is_going() && self.time.watched_moment().is_none();
+        let has_panel = !matches!(self.view_state.run_panel(), Overlay::None | Overlay::Share);
+        let is_protocol_view = self.view_state.is_protocol_view;
+        let is_playing = self.playback.is_active() && self.playback.watched_moment().is_none();
         if has_panel || is_protocol_view || is_playing || !is_by_hand(&session.run()) {
             self.move_election_to_sandbox(environment);
         }

@@ -1,12 +1,10 @@
 //! Validates and answers the requests of a *host*: a page that embeds the simulator in an iframe, and controls it with
 //! messages such as `"play"` or `"step"`. `docs/reference/embed.md` describes them.
-//!
-//! `page.time` is the playback state, `page.school` the lesson player, and `page.look` the view state.
 
 use super::page::Page;
 use crate::app::common::model::environment::PageEnvironment;
 use crate::app::common::view::wording;
-use crate::app::stage::playback::model::player::TimeMsg;
+use crate::app::stage::playback::model::player::PlaybackMsg;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::saved_runs::model::current::Source;
 use crate::app::stage::saved_runs::model::input::decode_link;
@@ -75,7 +73,7 @@ fn run_state(page: &Page) -> Value {
         "now_us": session.playhead_us().to_string(),
         "sentence": wording::plain(session, &wording::describe(session, session.last_trace(), session.is_open())),
         "link": session.run().to_link(),
-        "is_playing": page.time.is_going(),
+        "is_playing": page.playback.is_active(),
     })
 }
 
@@ -88,7 +86,7 @@ fn handle_host_request(
     let to_rejection = |error: LinkError| Rejection::Failed(error.code(), error.to_string());
     // A link may hold a walkthrough or a state table instead of a run.
     if let ("open", Value::String(link)) = (request_name, argument)
-        && page.open_document(link, Source::Given, environment).map_err(to_rejection)?
+        && page.open_document(link, Source::Input, environment).map_err(to_rejection)?
     {
         return Ok(());
     }
@@ -109,13 +107,13 @@ fn handle_host_request(
             Ok(())
         }
         ("play" | "pause", Value::Null) => {
-            if page.time.is_going() != (request_name == "play") {
+            if page.playback.is_active() != (request_name == "play") {
                 let narration_words = 0;
-                page.handle(Effect::Playback(TimeMsg::PlayPause).into(), narration_words, environment);
+                page.handle(Effect::Playback(PlaybackMsg::PlayPause).into(), narration_words, environment);
             }
             // *Play* would stop at the answer to a shared question. For a host, it goes on until "pause".
             if request_name == "play" && page.context().question_ending_ahead().is_some() {
-                page.time.play();
+                page.playback.play();
             }
             Ok(())
         }
@@ -129,7 +127,7 @@ fn step_or_apply(page: &mut Page, request_name: &str, argument: &Value) -> Resul
         ActError::Input(error) => Rejection::Invalid(error),
         other => Rejection::Failed(Code::CannotBeDone.name(), other.to_string()),
     };
-    page.time.stop();
+    page.playback.stop();
     let session = page.runs.session_mut();
     let session = session.ok_or_else(|| Rejection::Failed(Code::CannotBeDone.name(), NO_RUN.into()))?;
     match (request_name, argument) {
@@ -151,7 +149,7 @@ fn step_or_apply(page: &mut Page, request_name: &str, argument: &Value) -> Resul
         }
         _ => return Err(InputError::new(Code::Shape, "do", "unknown request type").into()),
     }
-    page.school.sync_beat_with_position(session);
+    page.lesson_player.sync_beat_with_position(session);
     Ok(())
 }
 
@@ -169,10 +167,10 @@ fn open_for_host(page: &mut Page, run: Run, environment: &mut dyn PageEnvironmen
     }
     while !opening.go_on(REPLAY_STEPS_MAX)? {}
     let session = opening.finish()?;
-    page.time.stop();
+    page.playback.stop();
     // Close any panel, and pause any lesson.
-    page.look.close();
-    page.school.go_away();
+    page.view_state.close();
+    page.lesson_player.pause_for_other_run();
     page.runs.begin(session, environment);
     Ok(())
 }

@@ -1,7 +1,7 @@
 //! Creates a [`Page`], and converts its view (the open pane, the selection and so on) to and from the parameters of a
 //! URL. It also gathers what the *Share* panel can link to.
 //!
-//! `Page::look` is the view state, and `Page::school` the lesson player.
+//! `Page::view_state` is the view state, and `Page::lesson_player` the lesson player.
 
 use super::page::Page;
 use crate::app::common::model::environment::PageEnvironment;
@@ -64,7 +64,7 @@ impl Page {
     pub(crate) fn sharing(&self) -> Option<Sharing> {
         let (context, session) = (self.context(), self.session()?);
         // A goal is a task that came with a shared run. Its link names the goal and that run.
-        let goal_route = self.school.course().filter(|course| course.is_standalone_goal()).map(|course| {
+        let goal_route = self.lesson_player.course().filter(|course| course.is_standalone_goal()).map(|course| {
             let fragment = Some(self.navigation.fragment.trim_start_matches('#')).filter(|link| !link.is_empty());
             Route {
                 fragment: fragment.unwrap_or(course.run()).to_owned(),
@@ -73,7 +73,7 @@ impl Page {
         });
         // Where a lesson asks the student to select a majority, a complete selection also counts as an attempt.
         let has_chosen_nodes = self
-            .school
+            .lesson_player
             .course()
             .and_then(Course::majorities)
             .is_some_and(|(group, majorities)| majorities.is_complete(group));
@@ -92,13 +92,15 @@ impl Page {
 
     /// Applies the parameters of the URL. A shared run that names no view opens in the simple view.
     pub fn restore_view(&mut self, is_shared_run: bool, get_parameter: impl Fn(&str) -> Option<String>) {
-        restore_view(&mut self.look, &mut self.protocol_view, is_shared_run, &get_parameter);
+        restore_view(&mut self.view_state, &mut self.protocol_view, is_shared_run, &get_parameter);
         self.panels.why.requested_question = get_parameter(WHY);
-        (self.look.requested_panel, self.look.requested_comparison) = (get_parameter(PANEL), get_parameter(COMPARE));
+        (self.view_state.requested_panel, self.view_state.requested_comparison) =
+            (get_parameter(PANEL), get_parameter(COMPARE));
         self.control().go_to_walkthrough_step(get_parameter("step").and_then(|step| step.parse().ok()).unwrap_or(1));
-        self.look.requested_viewer = get_parameter(NODE);
+        self.view_state.requested_viewer = get_parameter(NODE);
         // The sentence of a lesson to show, and where playback stops to answer a shared question.
-        (self.look.requested_beat, self.look.requested_ending) = (get_parameter(BEAT), get_parameter(UNTIL));
+        (self.view_state.requested_beat, self.view_state.requested_ending) =
+            (get_parameter(BEAT), get_parameter(UNTIL));
         // Rebuild the scenes for the new view.
         self.project();
     }

@@ -2,7 +2,6 @@
 //!
 //! The progress consists of the chapter, the answers, and the *attempt*: the run in which the student works on a task.
 //! A [goal](crate::lesson::goal), which is a task that comes with a shared run, has only an attempt.
-//! `page.school` is the lesson player, and its [`Course`] is the lesson in progress.
 
 use super::page::Page;
 use crate::app::common::model::environment::PageEnvironment;
@@ -44,7 +43,7 @@ pub fn start(page: &mut Page, lesson: &Lesson, mut lesson_start: LessonStart, en
     lesson_start.chapter = resumed_progress.map_or(lesson_start.chapter, |progress| progress.chapter);
     page.control().begin_lesson(lesson, lesson_start);
     // A notice at this point would say that the lesson could not be opened.
-    if let (Some(course), None) = (page.school.course_mut(), &page.notice) {
+    if let (Some(course), None) = (page.lesson_player.course_mut(), &page.notice) {
         stored_progress.restore_answers(course);
         // Skip the chapters that repeat the introductory story, if the student has finished it.
         if finished_lessons(environment).iter().any(|name| name == story::NAME) {
@@ -89,7 +88,7 @@ pub fn start(page: &mut Page, lesson: &Lesson, mut lesson_start: LessonStart, en
             }
             (None, _) => {}
         }
-        page.lesson_tracker.start_tracking(stored_progress, &page.school, &page.runs);
+        page.lesson_tracker.start_tracking(stored_progress, &page.lesson_player, &page.runs);
     }
     page.return_to_document(environment);
 }
@@ -97,7 +96,7 @@ pub fn start(page: &mut Page, lesson: &Lesson, mut lesson_start: LessonStart, en
 /// Sets the goal that a link names for the open run, and continues this tab's attempt at it.
 pub fn start_goal(page: &mut Page, goal_name: String, environment: &dyn PageEnvironment) {
     page.control().set_goal(&goal_name);
-    if page.school.course().is_some_and(Course::is_standalone_goal) {
+    if page.lesson_player.course().is_some_and(Course::is_standalone_goal) {
         page.lesson_tracker.goal_name = goal_name;
         load_attempt(page, environment);
     }
@@ -105,7 +104,7 @@ pub fn start_goal(page: &mut Page, goal_name: String, environment: &dyn PageEnvi
 
 /// Continues the attempt at the goal of a walkthrough's step after a reload.
 pub fn resume_goal(page: &mut Page, environment: &mut dyn PageEnvironment) {
-    if page.school.course().is_some_and(|course| course.goal().is_some()) {
+    if page.lesson_player.course().is_some_and(|course| course.goal().is_some()) {
         load_attempt(page, environment);
         page.synchronise(environment);
     }
@@ -113,7 +112,7 @@ pub fn resume_goal(page: &mut Page, environment: &mut dyn PageEnvironment) {
 
 fn load_attempt(page: &mut Page, environment: &dyn PageEnvironment) {
     if let Some(attempt_session) =
-        page.school.course().and_then(|course| page.lesson_tracker.attempt_key(course).load(environment))
+        page.lesson_player.course().and_then(|course| page.lesson_tracker.attempt_key(course).load(environment))
     {
         page.control().continue_attempt(attempt_session);
     }
@@ -122,7 +121,7 @@ fn load_attempt(page: &mut Page, environment: &dyn PageEnvironment) {
 /// If the open challenge now counts for another student of an [assignment](crate::app::places::assignments), switches
 /// to that student's attempt.
 pub fn sync_assigned_student(page: &mut Page, environment: &dyn PageEnvironment) {
-    let Some(course) = page.school.course_mut().filter(|course| course.is_lesson()) else { return };
+    let Some(course) = page.lesson_player.course_mut().filter(|course| course.is_lesson()) else { return };
     let has_new_owner = page.lesson_tracker.update_owner(course, environment);
     if !has_new_owner {
         return;
@@ -136,7 +135,7 @@ pub fn sync_assigned_student(page: &mut Page, environment: &dyn PageEnvironment)
 
 /// Stores the lesson's progress and attempt, and hands in a solved challenge. A notice reports any failure.
 pub fn save(page: &mut Page, environment: &mut dyn PageEnvironment) {
-    let Page { lesson_tracker, school: lesson_player, runs, notice, .. } = page;
+    let Page { lesson_tracker, lesson_player, runs, notice, .. } = page;
     if let Some((course, session)) = lesson_player.lesson().zip(runs.session()) {
         update_record(course, environment);
         let playing_answer = lesson_player.unfinished_passage().filter(|passage| passage.is_answer);

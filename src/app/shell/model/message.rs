@@ -1,7 +1,7 @@
 //! The messages of the simulator. Each is an effect, a feature's own message, or an event of the browser.
 
 use super::places::NavigationMsg;
-use crate::app::common::model::preferences::{ChoicesMsg, Preference};
+use crate::app::common::model::preferences::{Preference, PreferencesMsg};
 use crate::app::panels::disks::model::DiskOperation;
 use crate::app::panels::documents::model::history::Direction;
 use crate::app::panels::documents::model::state::DocumentMsg;
@@ -11,9 +11,9 @@ use crate::app::panels::state_editor::model::update::StateEditorMsg;
 use crate::app::panels::walkthrough::model::chapters::ChapterMsg;
 use crate::app::panels::walkthrough::model::editor::AuthorMsg;
 use crate::app::panels::why::model::WhyMsg;
-use crate::app::places::check_logs::model::state::TraceMsg;
+use crate::app::places::check_logs::model::state::CheckLogsMsg;
 use crate::app::places::lessons::model::search::Target;
-use crate::app::places::what_if::model::find_violation::HuntMsg;
+use crate::app::places::what_if::model::find_violation::FindViolationMsg;
 use crate::app::places::what_if::model::state::WhatIfMsg;
 use crate::app::stage::playback::model::bulk::Bulk;
 use crate::app::stage::run::model::effect::Effect;
@@ -55,10 +55,10 @@ pub enum PageMsg {
     /// Opens the glossary term, the rule or the panel that the user selected among the search results.
     ShowSearchTarget(Target),
     WhatIf(WhatIfMsg),
-    FindViolation(HuntMsg),
-    CheckLogs(TraceMsg),
+    FindViolation(FindViolationMsg),
+    CheckLogs(CheckLogsMsg),
     /// Changes a display preference.
-    Choices(ChoicesMsg),
+    Preferences(PreferencesMsg),
     /// Sets a preference to the value that the user selected in *Settings*.
     SetPreference(Preference),
     /// Starts recording a video from the first to the last of these events.
@@ -91,17 +91,22 @@ impl PageMsg {
     pub const fn applies_to_imported_log(&self) -> bool {
         use Effect::{Begin, Maximise, Notify, Playback, Protocol, Runs, View};
         match self {
-            // `Closer` switches between the simple and the protocol view, both of which a log has too.
             Self::Effect(effect) => {
                 matches!(
                     effect,
-                    Playback(_) | Protocol(_) | Maximise(_) | View(ViewMsg::Closer) | Runs(_) | Begin(_) | Notify(_)
+                    Playback(_)
+                        | Protocol(_)
+                        | Maximise(_)
+                        | View(ViewMsg::ToggleProtocolView)
+                        | Runs(_)
+                        | Begin(_)
+                        | Notify(_)
                 )
             }
             Self::Tick(_)
             | Self::Navigate(_)
             | Self::CheckLogs(_)
-            | Self::Choices(_)
+            | Self::Preferences(_)
             | Self::SetPreference(_)
             | Self::StopRecording
             | Self::WorkerReport(..)

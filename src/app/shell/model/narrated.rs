@@ -37,26 +37,26 @@ fn find_narrated_messages(page: &Page, beat: &Beat) -> Option<NarratedMessages> 
 /// Keeps the messages of the current sentence in the scene.
 pub(super) fn project_narrated_messages(page: &mut Page) {
     if !page.source().is_narrated() {
-        page.school.narrated = None;
+        page.lesson_player.narrated = None;
         return;
     }
     let (run_generation, _) = page.runs.generation();
     let key = NarrationKey { run_generation, beat: page.context().shown_beat().cloned(), language: language().code() };
-    let narrated = match page.school.narrated.take() {
+    let narrated = match page.lesson_player.narrated.take() {
         Some((old_key, narrated)) if old_key == key => narrated,
         _ => key.beat.as_ref().and_then(|beat| find_narrated_messages(page, beat)).unwrap_or_default(),
     };
     if let Some((scene, session)) = page.scene.as_mut().zip(page.runs.session()) {
         narrated.keep_in(scene, session.position());
     }
-    page.school.narrated = Some((key, narrated));
+    page.lesson_player.narrated = Some((key, narrated));
 }
 
 /// What the arrows need besides the scene. `pointed_message` has the focus or is under the pointer.
 pub(crate) fn message_details(page: &Page, pointed_message: Option<FlightName>) -> MessageDetails {
-    let narrated = page.school.narrated.as_ref().map(|(_, narrated)| narrated.clone());
+    let narrated = page.lesson_player.narrated.as_ref().map(|(_, narrated)| narrated.clone());
     let mut entries = narrated.as_ref().map(|narrated| narrated.entries.clone()).unwrap_or_default();
-    let is_fast_forwarding = page.time.pace() == Pace::Fast && page.is_moving();
+    let is_fast_forwarding = page.playback.pace() == Pace::Fast && page.is_moving();
     if !is_fast_forwarding {
         entries.extend(page.source().carried_entries());
     }

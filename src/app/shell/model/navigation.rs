@@ -4,9 +4,6 @@
 //! The [stage](crate::app::stage) shows one run at a time. When the sandbox or a lesson takes it, the other one's run
 //! and open panel are kept in a [`SetAside`]. An [election by hand](crate::app::stage::election) sets both aside. The
 //! other places are [`Screen`]s, which only cover the stage.
-//!
-//! Among the fields of [`Page`], `school` plays lessons, `traced` is the imported log, `choices` are the user's
-//! preferences, and `look` is the view state, whose `is_close` selects the detailed protocol view.
 
 use super::page::Page;
 use super::places::{NavigationMsg, PanelState, Place, SetAside};
@@ -30,7 +27,7 @@ use crate::session::Session;
 impl Page {
     /// The screen that covers the run, if there is one.
     pub(crate) fn screen(&self) -> Option<Screen> {
-        match (&self.traced, self.look.overlay()) {
+        match (&self.imported_logs, self.view_state.overlay()) {
             (Some(log), _) => Some(if log.shows_report { Screen::LogReport } else { Screen::LogReplay }),
             (None, Overlay::Screen(screen)) => Some(screen),
             (None, _) => None,
@@ -45,7 +42,7 @@ impl Page {
             Some(Screen::WhatIf) => Place::WhatIf,
             Some(Screen::CheckLogs | Screen::LogReport | Screen::LogReplay) => Place::Logs,
             Some(Screen::Help) => Place::Help,
-            None if self.school.course().is_some() || self.runs.election().is_some() => Place::Lessons,
+            None if self.lesson_player.course().is_some() || self.runs.election().is_some() => Place::Lessons,
             None | Some(Screen::StateEditor) => Place::Sandbox,
         }
     }
@@ -58,12 +55,14 @@ impl Page {
         self.notice = None;
         self.navigation.is_in_practice = msg == NavigationMsg::Go(Place::Practice);
         self.set_log_aside();
-        self.look.cover();
-        let has_open_lesson = self.school.open_course().is_some_and(|course| !course.is_over());
+        self.view_state.cover();
+        let has_open_lesson = self.lesson_player.open_course().is_some_and(|course| !course.is_over());
         match msg {
             NavigationMsg::Show(Some(screen)) => self.show_screen(screen, environment),
-            NavigationMsg::Show(None) if self.look.run_panel() == Overlay::STATE_EDITOR => self.look.close(),
-            NavigationMsg::Show(None) => self.look.uncover(),
+            NavigationMsg::Show(None) if self.view_state.run_panel() == Overlay::STATE_EDITOR => {
+                self.view_state.close()
+            }
+            NavigationMsg::Show(None) => self.view_state.uncover(),
             // *Lessons* returns to the lesson that the user left unfinished. Otherwise, or on a second click, it shows
             // the list.
             NavigationMsg::Go(Place::Lessons)
@@ -73,18 +72,18 @@ impl Page {
             }
             NavigationMsg::Go(Place::Lessons) | NavigationMsg::ResumeLesson => {
                 self.resume_lesson(environment);
-                self.look.uncover();
+                self.view_state.uncover();
             }
             NavigationMsg::Go(Place::Sandbox) => {
                 if previous_place == Place::Sandbox {
-                    self.look.close();
+                    self.view_state.close();
                 }
                 self.pause_lesson(environment);
                 if self.runs.election().is_some() {
                     self.restore_sandbox(environment);
                 }
                 self.leave_bad_link(environment);
-                self.look.uncover();
+                self.view_state.uncover();
             }
             NavigationMsg::Go(Place::Practice) => self.save_run(environment),
             NavigationMsg::Go(Place::WhatIf) => self.show_screen(Screen::WhatIf, environment),
@@ -102,22 +101,22 @@ impl Page {
             self.leave_bad_link(environment);
         }
         if !matches!(screen, Screen::LogReport | Screen::LogReplay) {
-            return self.look.show(Overlay::Screen(screen));
+            return self.view_state.show(Overlay::Screen(screen));
         }
         let Some((mut log, is_protocol_view)) = self.navigation.log.take() else {
-            return self.look.show(Overlay::Screen(Screen::CheckLogs));
+            return self.view_state.show(Overlay::Screen(Screen::CheckLogs));
         };
         // This call also pauses the replay. A log that could not be read has only a report.
         log.show_report();
-        log.shows_report = screen == Screen::LogReport || log.read.is_err();
+        log.shows_report = screen == Screen::LogReport || log.replay.is_err();
         self.show_log(log, environment);
-        self.look.is_close = is_protocol_view;
+        self.view_state.is_protocol_view = is_protocol_view;
     }
 
     pub(super) fn show_log(&mut self, log: Box<ImportedLogs>, environment: &mut dyn PageEnvironment) {
         self.pause_lesson(environment);
-        self.look.cover();
-        (self.traced, self.navigation.log) = (Some(log), None);
+        self.view_state.cover();
+        (self.imported_logs, self.navigation.log) = (Some(log), None);
     }
 
     /// Shows a search result. The run stays as it is, even for a rule of the other protocol.
@@ -127,8 +126,8 @@ impl Page {
         }
         match target {
             Target::Term(glossary_number) => {
-                self.look.show(Overlay::Screen(Screen::Help));
-                self.look.searched_term_index = Some(glossary_number);
+                self.view_state.show(Overlay::Screen(Screen::Help));
+                self.view_state.searched_term_index = Some(glossary_number);
             }
             Target::Rule(family, rule) => {
                 self.show_search_target(Target::Pane(Pane::AllRules), environment);
@@ -137,11 +136,11 @@ impl Page {
             Target::Pane(pane) => {
                 self.control().show_pane(Some(pane));
                 self.protocol_view.is_maximised = false;
-                self.look.close();
+                self.view_state.close();
             }
-            Target::Panel(overlay) => self.look.show(overlay),
+            Target::Panel(overlay) => self.view_state.show(overlay),
             Target::WalkthroughEditor => {
-                self.look.close();
+                self.view_state.close();
                 self.edit_walkthrough(
                     |author, context, lessons, environment| {
                         author.update(AuthorMsg::Open, context, lessons, environment)
@@ -159,31 +158,32 @@ impl Page {
 
     /// Returns to the previous run if the stage shows the error of an invalid link.
     fn leave_bad_link(&mut self, environment: &mut dyn PageEnvironment) {
-        if matches!(self.runs.run(), current::Run::Bad(_)) {
+        if matches!(self.runs.current(), current::CurrentRun::InvalidLink(_)) {
             self.notice = self.runs.update(RunsMsg::Back, environment);
         }
     }
 
     /// Hides the imported log until the user returns to *Check logs*.
     pub(crate) fn set_log_aside(&mut self) {
-        if let Some(log) = self.traced.take() {
-            let was_protocol_view = std::mem::replace(&mut self.look.is_close, self.choices.is_close);
+        if let Some(log) = self.imported_logs.take() {
+            let was_protocol_view =
+                std::mem::replace(&mut self.view_state.is_protocol_view, self.preferences.is_protocol_view);
             self.navigation.log = Some((log, was_protocol_view));
         }
     }
 
     /// Takes the open panel, the comparison and the other state that belongs to the run on the stage.
     fn take_stage_state(&mut self, session: Option<Session>) -> SetAside {
-        let panels = PanelState { overlay: self.look.run_panel(), ..std::mem::take(&mut self.panels) };
+        let panels = PanelState { overlay: self.view_state.run_panel(), ..std::mem::take(&mut self.panels) };
         let fragment = self.navigation.fragment.clone();
         SetAside {
             session,
             fragment,
             panels,
-            compared_run: self.beside.take(),
-            scheduled_us: self.later_us.take(),
-            viewpoint: self.look.viewpoint.take(),
-            until_parameter: self.look.question_ending.take().and_then(Ending::until_parameter),
+            compared_run: self.compared_run.take(),
+            scheduled_us: self.schedule_at_us.take(),
+            viewpoint: self.view_state.viewpoint.take(),
+            until_parameter: self.view_state.question_ending.take().and_then(Ending::until_parameter),
         }
     }
 
@@ -193,10 +193,11 @@ impl Page {
         environment: &mut dyn PageEnvironment,
     ) {
         environment.set_fragment(&fragment);
-        self.look.show(panels.overlay);
-        self.look.requested_ending = ending;
-        self.look.viewpoint = viewpoint.or(self.look.viewpoint);
-        (self.panels, self.beside, self.later_us) = (panels, compared_run.or(self.beside.take()), scheduled_us);
+        self.view_state.show(panels.overlay);
+        self.view_state.requested_ending = ending;
+        self.view_state.viewpoint = viewpoint.or(self.view_state.viewpoint);
+        (self.panels, self.compared_run, self.schedule_at_us) =
+            (panels, compared_run.or(self.compared_run.take()), scheduled_us);
     }
 
     /// Sets the sandbox aside and forgets a paused lesson's state, before a lesson or a walkthrough takes the stage.
@@ -208,11 +209,12 @@ impl Page {
 
     /// Keeps what the sandbox shows for [`restore_sandbox`](Self::restore_sandbox), if it is on the stage.
     pub(super) fn set_sandbox_aside(&mut self) {
-        if self.school.course().is_some() || self.runs.election().is_some() {
+        if self.lesson_player.course().is_some() || self.runs.election().is_some() {
             return;
         }
         // The user's own run is saved anyway. A guest, such as the unedited run of a link, must be kept here.
-        let guest_session = self.runs.session().filter(|_| self.runs.is_guest() && self.school.latest().is_none());
+        let guest_session =
+            self.runs.session().filter(|_| self.runs.is_guest() && self.lesson_player.latest().is_none());
         let mut sandbox_state = self.take_stage_state(guest_session.cloned());
         match &sandbox_state.session {
             Some(session) if sandbox_state.fragment.is_empty() => sandbox_state.fragment = session.run().to_link(),
@@ -224,7 +226,7 @@ impl Page {
 
     /// Pauses the current lesson, if there is one, and returns to the sandbox.
     pub(super) fn pause_lesson(&mut self, environment: &mut dyn PageEnvironment) {
-        if self.school.course().is_none() {
+        if self.lesson_player.course().is_none() {
             return;
         }
         self.save_run(environment);
@@ -234,7 +236,7 @@ impl Page {
 
     fn restore_sandbox(&mut self, environment: &mut dyn PageEnvironment) {
         self.control().reset_view();
-        self.look.is_close = self.choices.is_close;
+        self.view_state.is_protocol_view = self.preferences.is_protocol_view;
         environment.clear_address();
         let mut sandbox_state = std::mem::take(&mut *self.navigation.sandbox);
         self.notice = self.runs.return_to_sandbox(sandbox_state.session.take(), environment);
@@ -243,16 +245,16 @@ impl Page {
 
     /// Puts the paused lesson back on the stage. Does nothing if a lesson is already there, or none is paused.
     pub(super) fn resume_lesson(&mut self, environment: &mut dyn PageEnvironment) {
-        if self.school.course().is_some() || !self.school.has_left() {
+        if self.lesson_player.course().is_some() || !self.lesson_player.has_left() {
             return;
         }
         self.save_run(environment);
         let mut lesson_state = std::mem::take(&mut *self.navigation.lesson);
         self.prepare_for_lesson();
-        self.time = PlaybackState::default();
+        self.playback = PlaybackState::default();
         self.control().update_lesson(LessonMsg::Resume);
         // A lesson resumes in the simple view. A walkthrough may stay in the protocol view.
-        self.look.is_close &= self.school.course().is_some_and(|course| !course.is_lesson());
+        self.view_state.is_protocol_view &= self.lesson_player.course().is_some_and(|course| !course.is_lesson());
         if let Some(attempt) = lesson_state.session.take() {
             self.control().continue_attempt(attempt);
         }

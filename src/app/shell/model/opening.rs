@@ -1,8 +1,5 @@
 //! Opens what the user links to, pastes or drops: a run, a document for one of the editors, or the logs of a real
 //! cluster. It also starts new runs, and follows the progress of a log import.
-//!
-//! Of the page's fields, `traced` holds the imported logs, `school` the lesson player, and `look` the view state, in
-//! which `is_close` selects the protocol view.
 
 use super::page::Page;
 use super::places::SetAside;
@@ -11,7 +8,7 @@ use crate::app::common::model::log_import::{self, Imported, LogRequest};
 use crate::app::panels::state_editor::model::form::EditorMsg;
 use crate::app::panels::state_editor::model::paste::is_link_or_file;
 use crate::app::panels::state_editor::model::update::StateEditorMsg;
-use crate::app::places::check_logs::model::state::{ImportedLogs, TraceMsg};
+use crate::app::places::check_logs::model::state::{CheckLogsMsg, ImportedLogs};
 use crate::app::places::check_logs::model::update::fatal_error_message;
 use crate::app::stage::playback::model::player::PlaybackState;
 use crate::app::stage::saved_runs::model::current::{self, RunsMsg, Source};
@@ -27,11 +24,11 @@ use crate::text::{Failure, Notice};
 const LOG_OPEN_KEY: &str = "log";
 
 impl Page {
-    /// Handles a request to open something. Text comes from the URL (`Address`), or is pasted or dropped (`Given`). It
+    /// Handles a request to open something. Text comes from the URL (`Address`), or is pasted or dropped (`OpenText`). It
     /// is tried as a paste into the open state editor, as a document, as a log, and finally as a run.
     pub(crate) fn open(&mut self, msg: RunsMsg, environment: &mut dyn PageEnvironment) {
         let generation_before = self.runs.generation();
-        let may_replace_run = !matches!(msg, RunsMsg::Address(_) | RunsMsg::Answer(_));
+        let may_replace_run = !matches!(msg, RunsMsg::Address(_) | RunsMsg::ConfirmReplay(_));
         self.open_by_content(msg, environment);
         if may_replace_run && self.runs.generation() != generation_before {
             self.runs.count_replacement();
@@ -39,15 +36,15 @@ impl Page {
     }
 
     fn open_by_content(&mut self, mut msg: RunsMsg, environment: &mut dyn PageEnvironment) {
-        if let RunsMsg::Given(text) = &mut msg
+        if let RunsMsg::OpenText(text) = &mut msg
             && self.editor.is_some()
             && self.session().is_some()
             && !is_link_or_file(text)
         {
             return self.edit_table(StateEditorMsg::Edit(EditorMsg::Paste(std::mem::take(text))), environment);
         }
-        if let RunsMsg::Address(text) | RunsMsg::Given(text) = &msg {
-            let source = if matches!(msg, RunsMsg::Address(_)) { Source::Address } else { Source::Given };
+        if let RunsMsg::Address(text) | RunsMsg::OpenText(text) = &msg {
+            let source = if matches!(msg, RunsMsg::Address(_)) { Source::Address } else { Source::Input };
             match self.open_document(text, source, environment) {
                 Ok(true) => return,
                 Ok(false) => {}
@@ -55,7 +52,7 @@ impl Page {
             }
         }
         // Text that is neither a run nor a link may be the log of a real cluster.
-        if let RunsMsg::Given(text) = &mut msg
+        if let RunsMsg::OpenText(text) = &mut msg
             && !current::is_run(text)
         {
             match log_import::embedded_scenario(text) {
@@ -85,7 +82,7 @@ impl Page {
     /// Cleans up after another run has opened in the sandbox. An open lesson is paused, and keeps the session in which
     /// the student was working on its task.
     fn leave_previous_run(&mut self, task_session: Option<Session>, environment: &mut dyn PageEnvironment) {
-        if self.school.course().is_some() {
+        if self.lesson_player.course().is_some() {
             *self.navigation.lesson =
                 SetAside { session: task_session, fragment: self.navigation.fragment.clone(), ..SetAside::default() };
         }
@@ -118,23 +115,25 @@ impl Page {
         if self.notice.is_none() {
             environment.import_logs(LogRequest::Retain);
             self.show_log(Box::new(ImportedLogs::from_import(import_result, text)), environment);
-            self.time = PlaybackState::default();
+            self.playback = PlaybackState::default();
             self.protocol_view.reset();
         }
     }
 
-    pub(super) fn update_logs(&mut self, msg: TraceMsg, environment: &mut dyn PageEnvironment) {
-        if matches!(msg, TraceMsg::Imported(_) | TraceMsg::Reread(_) | TraceMsg::Failed) {
+    pub(super) fn update_logs(&mut self, msg: CheckLogsMsg, environment: &mut dyn PageEnvironment) {
+        if matches!(msg, CheckLogsMsg::Imported(_) | CheckLogsMsg::Reread(_) | CheckLogsMsg::Failed) {
             self.import_percent = None;
         }
-        match (msg, &mut self.traced) {
-            (TraceMsg::Progress(percent), _) => self.import_percent = Some(percent),
-            (TraceMsg::Cancel, _) => self.cancel_import(environment),
-            (TraceMsg::Failed, _) => self.notice = Some(Notice::Failed(Failure::Import(label!("trace-error-worker")))),
-            (TraceMsg::Imported(import_result), _) => self.open_logs(*import_result, None, environment),
+        match (msg, &mut self.imported_logs) {
+            (CheckLogsMsg::Progress(percent), _) => self.import_percent = Some(percent),
+            (CheckLogsMsg::Cancel, _) => self.cancel_import(environment),
+            (CheckLogsMsg::Failed, _) => {
+                self.notice = Some(Notice::Failed(Failure::Import(label!("trace-error-worker"))))
+            }
+            (CheckLogsMsg::Imported(import_result), _) => self.open_logs(*import_result, None, environment),
             (_, None) => {}
             // Continue in the simulator from the state that the logged cluster has reached.
-            (TraceMsg::TakeOver, Some(imported_logs)) => match imported_logs.take_over() {
+            (CheckLogsMsg::TakeOver, Some(imported_logs)) => match imported_logs.take_over() {
                 Ok(Some(session)) => {
                     self.clear_stage(environment);
                     self.runs.begin(session, environment);
@@ -143,21 +142,21 @@ impl Page {
                 Ok(None) => {}
                 Err(error) => self.notice = Some(Notice::CannotOpen(error.into())),
             },
-            (TraceMsg::Close, Some(_)) => {
+            (CheckLogsMsg::Close, Some(_)) => {
                 self.cancel_import(environment);
-                self.look.close();
-                (self.traced, self.look.is_close) = (None, self.choices.is_close);
+                self.view_state.close();
+                (self.imported_logs, self.view_state.is_protocol_view) = (None, self.preferences.is_protocol_view);
             }
             (msg, Some(imported_logs)) => {
                 // Jumping to an event of the log, rather than to its start, opens the protocol view.
-                self.look.is_close |= matches!(msg, TraceMsg::Go(1..));
+                self.view_state.is_protocol_view |= matches!(msg, CheckLogsMsg::Seek(1..));
                 imported_logs.update(msg, environment);
             }
         }
     }
 
     pub(super) fn save_log_flag(&mut self, environment: &mut dyn PageEnvironment) {
-        let is_open = self.traced.is_some();
+        let is_open = self.imported_logs.is_some();
         if std::mem::replace(&mut self.navigation.is_log_flag_stored, is_open) != is_open {
             environment.set_tab_item(LOG_OPEN_KEY, if is_open { "open" } else { "" });
         }

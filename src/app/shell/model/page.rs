@@ -4,7 +4,7 @@
 use super::places::{Navigation, PanelState};
 use super::table_plan::TablePlan;
 use crate::app::common::model::environment::PageEnvironment;
-use crate::app::common::model::preferences::{self, Choices};
+use crate::app::common::model::preferences::{self, Preferences};
 use crate::app::common::view::wording::language;
 use crate::app::panels::documents::model::state::Documents;
 use crate::app::panels::executor::model::ModeComparison;
@@ -41,9 +41,9 @@ pub struct Page {
     /// The current run and the previous ones.
     pub runs: Runs,
     /// The playback state.
-    pub time: PlaybackState,
+    pub playback: PlaybackState,
     /// The open panel, the selection and the view.
-    pub look: ViewState,
+    pub view_state: ViewState,
     /// The panes of the protocol view, which shows a run in full detail.
     #[doc(hidden)]
     pub protocol_view: ProtocolView,
@@ -54,23 +54,23 @@ pub struct Page {
     #[doc(hidden)]
     pub author: Author,
     /// The display preferences.
-    pub choices: Choices,
+    pub preferences: Preferences,
     /// The status message below the narration.
     pub notice: Option<Notice>,
     /// The content of the cluster view.
     pub scene: Option<Scene>,
     /// The current lesson or walkthrough.
-    pub school: LessonPlayer,
+    pub lesson_player: LessonPlayer,
     /// The state of *Find a violation*.
-    pub hunting: ViolationSearch,
+    pub violation_search: ViolationSearch,
     /// The imported log, which hides the run while it is open.
-    pub traced: Option<Box<ImportedLogs>>,
+    pub imported_logs: Option<Box<ImportedLogs>>,
     /// The progress of a log import.
     pub import_percent: Option<u8>,
     /// The run that is shown side by side.
-    pub beside: Option<ComparedRun>,
+    pub compared_run: Option<ComparedRun>,
     /// The virtual time for which the next action is scheduled.
-    pub later_us: Option<u64>,
+    pub schedule_at_us: Option<u64>,
     pub(crate) callout: Option<Callout>,
     pub(crate) documents: Documents,
     pub(crate) followed_hints: FollowedHints,
@@ -95,20 +95,20 @@ impl Page {
     pub(super) fn empty(environment: &dyn PageEnvironment) -> Self {
         let mut page = Self {
             runs: Runs::default(),
-            time: PlaybackState::default(),
-            look: ViewState::default(),
+            playback: PlaybackState::default(),
+            view_state: ViewState::default(),
             protocol_view: ProtocolView::default(),
             editor: None,
             author: Author::restore(environment),
-            choices: Choices::kept(environment),
+            preferences: Preferences::load(environment),
             notice: None,
             scene: None,
-            school: LessonPlayer::default(),
-            hunting: ViolationSearch::default(),
-            traced: None,
+            lesson_player: LessonPlayer::default(),
+            violation_search: ViolationSearch::default(),
+            imported_logs: None,
             import_percent: None,
-            beside: None,
-            later_us: None,
+            compared_run: None,
+            schedule_at_us: None,
             callout: None,
             documents: Documents::default(),
             followed_hints: FollowedHints::default(),
@@ -126,10 +126,9 @@ impl Page {
             viewpoint: NodeViews::default(),
             what_if: WhatIf::restore(environment),
         };
-        // Start in the preferred view; `is_close` means the protocol view.
-        page.look.is_close = page.choices.is_close;
+        page.view_state.is_protocol_view = page.preferences.is_protocol_view;
         // Only preferences in the old format say which kinds of messages are hidden.
-        (_, page.look.hidden) = preferences::preview_release_preferences(environment).unwrap_or_default();
+        (_, page.view_state.hidden_traffic) = preferences::preview_release_preferences(environment).unwrap_or_default();
         page.load_open_document(environment);
         page
     }
@@ -138,13 +137,13 @@ impl Page {
     pub(crate) fn context(&self) -> RunContext<'_> {
         RunContext {
             session: self.session(),
-            playback: &self.time,
-            view_state: &self.look,
+            playback: &self.playback,
+            view_state: &self.view_state,
             protocol_view: &self.protocol_view,
-            lesson_player: &self.school,
+            lesson_player: &self.lesson_player,
             toolbar: &self.toolbar,
-            compared_run: self.beside.as_ref(),
-            schedule_at_us: self.later_us,
+            compared_run: self.compared_run.as_ref(),
+            schedule_at_us: self.schedule_at_us,
             callout: self.callout.as_ref(),
             is_moving: self.is_moving(),
             is_resumed_attempt: self.runs.is_resumed_attempt(),
@@ -156,14 +155,14 @@ impl Page {
     pub(super) fn control(&mut self) -> RunControl<'_> {
         RunControl {
             runs: &mut self.runs,
-            playback: &mut self.time,
-            view_state: &mut self.look,
+            playback: &mut self.playback,
+            view_state: &mut self.view_state,
             protocol_view: &mut self.protocol_view,
-            lesson_player: &mut self.school,
+            lesson_player: &mut self.lesson_player,
             lessons: &self.lesson_tracker.lessons,
             toolbar: &mut self.toolbar,
-            compared_run: &mut self.beside,
-            schedule_at_us: &mut self.later_us,
+            compared_run: &mut self.compared_run,
+            schedule_at_us: &mut self.schedule_at_us,
             notice: &mut self.notice,
         }
     }
@@ -171,7 +170,7 @@ impl Page {
     /// The current run; `None` while an imported log is open.
     #[must_use]
     pub fn session(&self) -> Option<&Session> {
-        self.runs.session().filter(|_| self.traced.is_none())
+        self.runs.session().filter(|_| self.imported_logs.is_none())
     }
 
     /// The text of the notice, and that of its button.
@@ -180,15 +179,15 @@ impl Page {
         let (general_text, button_label) = language().notice(notice);
         // If playback failed to skip to a condition, such as the next commit, prefer its specific explanation.
         let skip_failure =
-            self.time.skip_failure.clone().filter(|_| matches!(notice, Notice::NotYet(_) | Notice::Never));
+            self.playback.skip_failure.clone().filter(|_| matches!(notice, Notice::NotYet(_) | Notice::Never));
         Some((skip_failure.unwrap_or(general_text), button_label))
     }
 
     /// The current time of the run or the imported log.
     #[must_use]
     pub fn playhead_us(&self) -> Option<u64> {
-        match &self.traced {
-            Some(imported_logs) => imported_logs.read.as_ref().ok().map(|replay| replay.now_us()),
+        match &self.imported_logs {
+            Some(imported_logs) => imported_logs.replay.as_ref().ok().map(|replay| replay.now_us()),
             None => self.session().map(Session::playhead_us),
         }
     }
@@ -197,11 +196,11 @@ impl Page {
     #[must_use]
     pub fn is_moving(&self) -> bool {
         let is_hidden = self.navigation.is_tab_hidden || self.navigation.is_in_practice;
-        if let Some(imported_logs) = &self.traced {
-            return imported_logs.is_going() && !is_hidden;
+        if let Some(imported_logs) = &self.imported_logs {
+            return imported_logs.is_playing() && !is_hidden;
         }
-        let is_suspended = is_hidden || self.look.holds_time() || self.toolbar.tool().is_some();
-        let is_catching_up = self.beside.as_ref().is_some_and(ComparedRun::is_behind);
-        self.runs.is_replaying() || is_catching_up || self.time.is_going() && !is_suspended
+        let is_suspended = is_hidden || self.view_state.suspends_playback() || self.toolbar.tool().is_some();
+        let is_catching_up = self.compared_run.as_ref().is_some_and(ComparedRun::is_behind);
+        self.runs.is_replaying() || is_catching_up || self.playback.is_active() && !is_suspended
     }
 }

@@ -1,9 +1,6 @@
 //! Recomputes what is derived from the run after each change: the scenes of the cluster views, the
 //! [callout](crate::app::stage::callout) beside a node, the width of the node table, and the state of the panels that
 //! depend on the current moment.
-//!
-//! In [`Page`], `time` is the playback state, `look` the state of the view, `school` the lesson player, and `beside`
-//! the run that is being compared.
 
 use super::narrated::project_narrated_messages;
 use super::page::Page;
@@ -32,7 +29,7 @@ impl Page {
     pub(crate) fn project(&mut self) {
         if self.session().is_some() {
             self.sync_features();
-            if let Some((session, compared_run)) = self.runs.session().zip(self.beside.as_mut()) {
+            if let Some((session, compared_run)) = self.runs.session().zip(self.compared_run.as_mut()) {
                 compared_run.keep_up_with(session);
             }
         }
@@ -41,14 +38,14 @@ impl Page {
         self.scene = main_scene;
         project_narrated_messages(self);
         let groups_repeats = self.source().controls().groups_repeats;
-        self.time.groups_repeats = groups_repeats;
-        self.time.shows_moves = self.context().has_authors_moves();
+        self.playback.groups_repeats = groups_repeats;
+        self.playback.shows_moves = self.context().has_authors_moves();
         if let Some(session) = self.runs.session() {
             let (generation, _) = self.runs.generation();
-            self.table_plan.update(generation, session, self.school.course());
+            self.table_plan.update(generation, session, self.lesson_player.course());
             // One delivery by hand can complete a wave, but the user is then following single events.
             let is_single_edit = session.undo_position().is_some_and(|start| start + 1 == session.position());
-            self.time.is_after_wave = self.time.shows_moves
+            self.playback.is_after_wave = self.playback.shows_moves
                 && !is_single_edit
                 && self
                     .named_moves
@@ -57,20 +54,20 @@ impl Page {
                     .any(|named| named.end == session.position() && named.delivers_several());
         }
         let (callout, has_callouts) = (self.source().callout(), self.source().pauses_at_decisions());
-        (self.callout, self.time.callout_pauses.is_enabled) = (callout, has_callouts);
+        (self.callout, self.playback.callout_pauses.is_enabled) = (callout, has_callouts);
         let mut followed_hints = self.followed_hints;
         followed_hints.update(self.context());
         self.followed_hints = followed_hints;
         if let Some(session) = self.runs.session()
-            && self.time.rests_at_headlines()
+            && self.playback.rests_at_headlines()
             && self.context().shown_question().is_none()
         {
             let headlines = self.source().side_headlines().map(|sides| sides.join(" "));
-            self.time.rest_at_headline(headlines.unwrap_or_else(|| headline(session).text.plain(session.names())));
+            self.playback.rest_at_headline(headlines.unwrap_or_else(|| headline(session).text.plain(session.names())));
         }
         let redraw_us = self.source().next_change_us();
-        self.time.redraw_us = redraw_us;
-        if let Some((compared_run, scene)) = self.beside.as_mut().zip(compared_scene) {
+        self.playback.redraw_us = redraw_us;
+        if let Some((compared_run, scene)) = self.compared_run.as_mut().zip(compared_scene) {
             compared_run.set_scene(scene);
         }
     }
@@ -82,7 +79,7 @@ impl Page {
 
     /// The scene of the run that is being compared.
     pub(crate) fn compared_scene(&self) -> Option<&Scene> {
-        self.beside.as_ref().map(ComparedRun::scene)
+        self.compared_run.as_ref().map(ComparedRun::scene)
     }
 
     /// Applies the selection and the question that a link has requested, once its run is open. Then updates the
@@ -94,23 +91,25 @@ impl Page {
         self.control().notice_leaving_question();
         self.control().sync_linked_panels();
         // A walkthrough that is waiting for its lessons to download does not show the requested run yet.
-        let Some(session) = self.runs.session_mut().filter(|_| self.school.awaited_step().is_none()) else { return };
+        let Some(session) = self.runs.session_mut().filter(|_| self.lesson_player.awaited_step().is_none()) else {
+            return;
+        };
         if self.panels.why.open_requested(session) {
-            self.time.stop();
-            self.look.show(Overlay::Why);
+            self.playback.stop();
+            self.view_state.show(Overlay::Why);
         }
         // Opening a panel clears the selection, so that comes last.
         if let Some(selection_parameter) = self.protocol_view.requested_selection.take() {
-            restore_selection(&mut self.look, session, &selection_parameter);
+            restore_selection(&mut self.view_state, session, &selection_parameter);
         }
-        self.panels.why.close_if_outdated(session, self.look.run_panel());
-        if self.panels.why.explanation.is_none() && self.look.overlay() == Overlay::Why {
-            self.look.close();
+        self.panels.why.close_if_outdated(session, self.view_state.run_panel());
+        if self.panels.why.explanation.is_none() && self.view_state.overlay() == Overlay::Why {
+            self.view_state.close();
         }
         self.control().apply_story_restrictions();
         self.control().update_viewpoint();
-        self.protocol_view.sync_selection(&self.look);
-        let is_protocol_view = self.look.is_close;
+        self.protocol_view.sync_selection(&self.view_state);
+        let is_protocol_view = self.view_state.is_protocol_view;
         let lesson_pane = || self.context().references().and_then(|references| references.pane);
         let pane = if is_protocol_view { Some(self.protocol_view.pane) } else { lesson_pane() };
         self.control().update_task_node(pane);
@@ -122,7 +121,7 @@ impl Page {
 
     /// The explanation of the *Why?* panel, while it is on screen.
     pub(crate) fn explanation(&self) -> Option<&crate::app::panels::why::model::Explanation> {
-        self.panels.why.explanation.as_ref().filter(|_| self.look.overlay() == Overlay::Why)
+        self.panels.why.explanation.as_ref().filter(|_| self.view_state.overlay() == Overlay::Why)
     }
 
     /// Whether *Why?* is still replaying the run to test its causes.

@@ -1,17 +1,14 @@
 //! Keyboard commands whose meaning depends on what the page is showing.
-//!
-//! They depend on the [`Page`]'s current lesson or walkthrough (`school`), its playback (`time`), its open panel and
-//! selection (`look`), its imported logs (`traced`), and presentation mode (`choices.is_projector`).
 
 use super::message::PageMsg;
 use super::page::Page;
 use super::places::{NavigationMsg, Place};
 use crate::app::common::model::next_step::NextStep;
-use crate::app::common::model::preferences::ChoicesMsg;
+use crate::app::common::model::preferences::PreferencesMsg;
 use crate::app::common::model::route::{Screen, Subject};
 use crate::app::panels::documents::model::history::Direction;
-use crate::app::places::check_logs::model::state::TraceMsg;
-use crate::app::stage::playback::model::player::TimeMsg;
+use crate::app::places::check_logs::model::state::CheckLogsMsg;
+use crate::app::stage::playback::model::player::PlaybackMsg;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::lesson_player::LessonMsg;
 use crate::app::stage::run::model::toolbar::ToolbarMsg;
@@ -30,7 +27,7 @@ pub enum Shortcut {
 /// A key press, by its general meaning. [`key_message`] decides what it does at the moment.
 #[derive(Clone, Copy, Debug)]
 pub enum Key {
-    Playback(TimeMsg),
+    Playback(PlaybackMsg),
     Help,
     Enter,
     /// Hides or shows the prose in presentation mode.
@@ -49,25 +46,25 @@ fn is_run_covered(page: &Page) -> bool {
 pub fn key_message(page: &Page, key: Key) -> Option<PageMsg> {
     let (screen, is_picking_nodes) = (page.screen(), page.toolbar.tool().is_some() && !is_run_covered(page));
     let has_toolbar_hint =
-        !is_run_covered(page) && !page.look.has_selection() && page.context().toolbar_hint().is_some();
+        !is_run_covered(page) && !page.view_state.has_selection() && page.context().toolbar_hint().is_some();
     Some(match key {
         _ if page.current_place() == Place::Practice => return None,
         Key::Help => Effect::Toggle(Overlay::Screen(Screen::Help)).into(),
         // In an election that the user runs by hand, there is no playback, so the key advances by one event.
-        Key::Playback(TimeMsg::PlayPause) if screen.is_none() && page.runs.election().is_some() => {
-            Effect::Playback(TimeMsg::Step { is_event: true }).into()
+        Key::Playback(PlaybackMsg::PlayPause) if screen.is_none() && page.runs.election().is_some() => {
+            Effect::Playback(PlaybackMsg::Step { is_event: true }).into()
         }
-        Key::Playback(TimeMsg::Step { .. }) if page.context().hides_transport() => {
+        Key::Playback(PlaybackMsg::Step { .. }) if page.context().hides_transport() => {
             shortcut(page, Shortcut::Page(true))?
         }
-        Key::Playback(TimeMsg::Back { .. }) if page.context().hides_transport() => {
+        Key::Playback(PlaybackMsg::Back { .. }) if page.context().hides_transport() => {
             shortcut(page, Shortcut::Page(false))?
         }
         Key::Playback(msg) if !is_run_covered(page) => Effect::Playback(msg).into(),
         Key::UndoOrRedo(direction, is_in_editor) if matches!(screen, None | Some(Screen::StateEditor)) => {
             PageMsg::UndoOrRedo(direction, is_in_editor)
         }
-        Key::ToggleProse if page.choices.is_projector && !is_run_covered(page) => Effect::ToggleProse.into(),
+        Key::ToggleProse if page.preferences.is_presenting && !is_run_covered(page) => Effect::ToggleProse.into(),
         Key::Enter if is_picking_nodes => Effect::Toolbar(ToolbarMsg::Split).into(),
         Key::Shortcut(Shortcut::Digit(index)) if is_picking_nodes => {
             Effect::Toolbar(ToolbarMsg::Pick(page.session()?.sim().ids().nth(index)?)).into()
@@ -95,40 +92,46 @@ pub fn shortcut(page: &Page, shortcut: Shortcut) -> Option<PageMsg> {
         }
         // Page Down does nothing at the end of a walkthrough.
         Shortcut::Page(true)
-            if !page.time.is_going()
-                && page.school.unfinished_passage().is_none()
-                && page.school.course().is_some_and(|course| course.walkthrough().is_some() && course.is_at_end()) =>
+            if !page.playback.is_active()
+                && page.lesson_player.unfinished_passage().is_none()
+                && page
+                    .lesson_player
+                    .course()
+                    .is_some_and(|course| course.walkthrough().is_some() && course.is_at_end()) =>
         {
             return None;
         }
-        Shortcut::Page(is_next) if page.school.course().is_some() => {
+        Shortcut::Page(is_next) if page.lesson_player.course().is_some() => {
             Effect::Lesson(if is_next { LessonMsg::Next } else { LessonMsg::Back }).into()
         }
         // A lecturer who has acted on the run returns to the lecture with the clicker.
         Shortcut::Page(_)
-            if page.choices.is_projector
-                && page.school.latest().is_some_and(|course| course.walkthrough().is_some() && !course.is_at_end()) =>
+            if page.preferences.is_presenting
+                && page
+                    .lesson_player
+                    .latest()
+                    .is_some_and(|course| course.walkthrough().is_some() && !course.is_at_end()) =>
         {
             Effect::Lesson(LessonMsg::Resume).into()
         }
-        Shortcut::Page(true) => Effect::Playback(TimeMsg::Step { is_event: false }).into(),
-        Shortcut::Page(false) => Effect::Playback(TimeMsg::Back { is_event: false }).into(),
+        Shortcut::Page(true) => Effect::Playback(PlaybackMsg::Step { is_event: false }).into(),
+        Shortcut::Page(false) => Effect::Playback(PlaybackMsg::Back { is_event: false }).into(),
         Shortcut::Digit(index) => Effect::Lesson(numbered_answer(page, index)?).into(),
         // Escape leaves the first of these that applies: a running import, a log's replay, its report, the selection,
         // a live question or presentation mode (if no panel is open), and the open panel.
-        Shortcut::Escape if page.import_percent.is_some() => PageMsg::CheckLogs(TraceMsg::Cancel),
-        Shortcut::Escape if page.traced.as_ref().is_some_and(|logs| !logs.shows_report) => {
-            PageMsg::CheckLogs(TraceMsg::Report)
+        Shortcut::Escape if page.import_percent.is_some() => PageMsg::CheckLogs(CheckLogsMsg::Cancel),
+        Shortcut::Escape if page.imported_logs.as_ref().is_some_and(|logs| !logs.shows_report) => {
+            PageMsg::CheckLogs(CheckLogsMsg::Report)
         }
-        Shortcut::Escape if page.traced.is_some() => PageMsg::CheckLogs(TraceMsg::Close),
-        Shortcut::Escape if page.look.has_selection() => Effect::View(ViewMsg::Choose(None)).into(),
-        Shortcut::Escape if page.look.overlay() == Overlay::None && page.context().live_route().is_some() => {
+        Shortcut::Escape if page.imported_logs.is_some() => PageMsg::CheckLogs(CheckLogsMsg::Close),
+        Shortcut::Escape if page.view_state.has_selection() => Effect::View(ViewMsg::Select(None)).into(),
+        Shortcut::Escape if page.view_state.overlay() == Overlay::None && page.context().live_route().is_some() => {
             Effect::CloseLiveQuestion.into()
         }
-        Shortcut::Escape if page.look.overlay() == Overlay::None && page.choices.is_projector => {
-            PageMsg::Choices(ChoicesMsg::Projector(false))
+        Shortcut::Escape if page.view_state.overlay() == Overlay::None && page.preferences.is_presenting => {
+            PageMsg::Preferences(PreferencesMsg::Presentation(false))
         }
-        Shortcut::Escape => Effect::Toggle(page.look.overlay()).into(),
+        Shortcut::Escape => Effect::Toggle(page.view_state.overlay()).into(),
     })
 }
 
@@ -141,17 +144,18 @@ pub fn leads_to_previous_lesson(page: &Page, key: Key) -> bool {
     matches!(key, Key::Shortcut(Shortcut::Page(false)))
         && !is_run_covered(page)
         && page.current_place() == Place::Lessons
-        && page.school.lesson().is_some_and(is_at_start)
-        && page.school.passage().is_none_or(|passage| passage.index == 0)
+        && page.lesson_player.lesson().is_some_and(is_at_start)
+        && page.lesson_player.passage().is_none_or(|passage| passage.index == 0)
 }
 
 /// The adjacent lesson to which Page Down leads from the end of a lesson, or Page Up from its start.
 pub fn adjacent_lesson(page: &Page, key: Key) -> Option<Subject> {
-    let course = page.school.lesson().filter(|_| !is_run_covered(page) && page.current_place() == Place::Lessons)?;
-    let passage = page.school.passage();
+    let course =
+        page.lesson_player.lesson().filter(|_| !is_run_covered(page) && page.current_place() == Place::Lessons)?;
+    let passage = page.lesson_player.passage();
     let (lesson_name, chapter) = match key {
         Key::Shortcut(Shortcut::Page(true))
-            if course.is_over() && !page.time.is_going() && passage.is_none_or(|passage| passage.is_finished) =>
+            if course.is_over() && !page.playback.is_active() && passage.is_none_or(|passage| passage.is_finished) =>
         {
             match NextStep::after(course)? {
                 NextStep::Lesson(lesson_name) => (lesson_name, 0),
@@ -169,7 +173,11 @@ pub fn adjacent_lesson(page: &Page, key: Key) -> Option<Subject> {
 
 /// Answers the open question with the node or the choice at `index`, for a digit key.
 fn numbered_answer(page: &Page, index: usize) -> Option<LessonMsg> {
-    match page.school.course().filter(|course| course.has_question() && page.school.unfinished_passage().is_none()) {
+    match page
+        .lesson_player
+        .course()
+        .filter(|course| course.has_question() && page.lesson_player.unfinished_passage().is_none())
+    {
         Some(course) if course.is_about_nodes() => {
             Some(LessonMsg::Guess(StudentResponse::Node(page.scene.as_ref()?.nodes.get(index)?.id)))
         }

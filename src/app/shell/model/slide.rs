@@ -92,11 +92,12 @@ impl SlideLayout {
             layout.shape = SlideShape::TextAbove;
             layout.stage_width = INNER_WIDTH - width_rem;
             layout.stage_height -= TEXT_ROW_HEIGHT;
-        } else if page.look.is_close || needed_width == TableWidth::Full {
+        } else if page.view_state.is_protocol_view || needed_width == TableWidth::Full {
             layout.shape = SlideShape::TableBelow;
             layout.row_height = row_height(LOWER_TABLE_HEIGHT);
             layout.stage_height -= TABLE_FRAME + layout.row_height * f64::from(rows);
-            let width_rem = if page.look.is_close { LOWER_PROTOCOL_CONTENT_WIDTH } else { LOWER_CONTENT_WIDTH };
+            let width_rem =
+                if page.view_state.is_protocol_view { LOWER_PROTOCOL_CONTENT_WIDTH } else { LOWER_CONTENT_WIDTH };
             space = LogSpace { width_rem, is_large: false, ..LogSpace::default() };
         } else {
             layout.stage_width -= width_rem;
@@ -158,12 +159,12 @@ pub struct Slide {
 /// The question or note that the user has typed, or else one that the run has yet to pass. It is moved to the present, so
 /// that every frame of a video has it.
 fn present_question(page: &Page, session: &Session) -> Option<LiveQuestion> {
-    if page.school.course().is_some() {
+    if page.lesson_player.course().is_some() {
         return None;
     }
     let position = session.position();
     let unanswered = page.context().asked_question().filter(|question| question.position >= position);
-    let chapter = question_chapter(position, &page.look.asks).or_else(|| unanswered.cloned())?;
+    let chapter = question_chapter(position, &page.view_state.question_draft).or_else(|| unanswered.cloned())?;
     let moment = ExactMoment::of(session);
     Some(LiveQuestion {
         shows_code: false,
@@ -178,7 +179,7 @@ fn present_question(page: &Page, session: &Session) -> Option<LiveQuestion> {
 impl Slide {
     /// `None` unless *Share* is open or a video is being recorded.
     pub fn of(page: &Page) -> Option<Self> {
-        if page.look.overlay() != Overlay::Share && !page.recording.is_active {
+        if page.view_state.overlay() != Overlay::Share && !page.recording.is_active {
             return None;
         }
         let Some(question) = present_question(page, page.session()?) else {
@@ -190,7 +191,7 @@ impl Slide {
                 SlideText { headline: note_text(&question.chapter), body: slide.text.headline, ..SlideText::default() };
             return Some(Self { text, ..slide });
         }
-        let mut view_state = page.look.clone();
+        let mut view_state = page.view_state.clone();
         view_state.live_question = Some(question);
         let unanswered = RunContext {
             view_state: &view_state,

@@ -5,7 +5,7 @@ use super::message::RootMsg;
 use crate::app::common::ui::sentence::SentenceMsg;
 use crate::app::panels::protocol_view::ui::panels::PanelCallbacks;
 use crate::app::panels::why::model::WhyMsg;
-use crate::app::places::what_if::model::find_violation::HuntMsg;
+use crate::app::places::what_if::model::find_violation::FindViolationMsg;
 use crate::app::places::what_if::model::rule_change::RuleChange;
 use crate::app::places::what_if::model::state::WhatIfMsg;
 use crate::app::shell::model::app::AppMsg;
@@ -13,7 +13,7 @@ use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::model::page::Page;
 use crate::app::stage::cluster::ui::svg::ClusterInput;
 use crate::app::stage::narration::ui::notice::notice;
-use crate::app::stage::playback::model::player::TimeMsg;
+use crate::app::stage::playback::model::player::PlaybackMsg;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::ui::PanelContext;
 use crate::raft::Variant;
@@ -25,7 +25,7 @@ pub struct Callbacks {
     pub page: Callback<PageMsg>,
     pub effect: Callback<Effect>,
     /// The commands of the playback controls.
-    pub playback: Callback<TimeMsg>,
+    pub playback: Callback<PlaybackMsg>,
     /// Clicks, drags and hovering in the cluster view.
     pub cluster_input: Callback<ClusterInput>,
     /// A glossary term in a text was selected, or the pointer is over the name of a node.
@@ -53,8 +53,7 @@ impl Callbacks {
             panels: PanelCallbacks {
                 on_bulk_action: page.reform(PageMsg::BulkAction),
                 show_me: page.reform(PageMsg::PlayOutcome),
-                // `Small` asks the worker to shrink the current run.
-                shrink: page.reform(|()| PageMsg::FindViolation(HuntMsg::Small)),
+                shrink: page.reform(|()| PageMsg::FindViolation(FindViolationMsg::Shrink)),
                 open_variant: page.reform(PageMsg::WhatIf).reform(choose_variant),
                 hover_message: root.reform(|message| RootMsg::Cluster(ClusterInput::Hover(message))),
             },

@@ -5,7 +5,7 @@ use crate::app::common::ui::button::{Button, ButtonKind};
 use crate::app::common::ui::controls::click_handler;
 use crate::app::shell::model::page::Page;
 use crate::app::stage::cluster::view::requests::has_waiting_write;
-use crate::app::stage::playback::model::player::TimeMsg;
+use crate::app::stage::playback::model::player::PlaybackMsg;
 use crate::app::stage::playback::ui::destinations::destination_menu;
 use crate::app::stage::playback::ui::speed::SpeedMenu;
 use crate::app::stage::playback::ui::transport::{Transport, button_icon};
@@ -28,7 +28,7 @@ fn branches_button(page: &Page, on_effect: &Callback<Effect>) -> Html {
         <Button
             kind={ButtonKind::Quiet}
             class="branches"
-            expanded={page.look.overlay() == Overlay::Branches}
+            expanded={page.view_state.overlay() == Overlay::Branches}
             onclick={click_handler(Effect::Toggle(Overlay::Branches), on_effect)}
         >
             { button_icon(BRANCH_ICON_PATH) }
@@ -58,12 +58,12 @@ pub fn footer(
     page: &Page,
     timeline: Html,
     clock: NodeRef,
-    on_time: &Callback<TimeMsg>,
+    on_time: &Callback<PlaybackMsg>,
     on_effect: &Callback<Effect>,
 ) -> Html {
     // `is_primary`: playing or stepping is the page's main action. `is_adaptive`: the speed adapts to the events.
     let PlaybackControls { is_playing, is_primary, is_adaptive } = page.source().playback_controls();
-    let is_protocol_view = page.look.is_close;
+    let is_protocol_view = page.view_state.is_protocol_view;
     let awaits_commit = page.source().controls().has_commit_skip && page.session().is_some_and(has_waiting_write);
     let is_at_start = page.session().is_some_and(|session| session.begun() == 0 && session.playhead_us() == 0);
     let folded_buttons = round_buttons(page, ButtonKind::MenuItem, on_effect);
@@ -79,7 +79,7 @@ pub fn footer(
                 { destination_menu(is_adaptive, awaits_commit, folded_buttons, on_time) }
             </Transport>
             { round_buttons(page, ButtonKind::Secondary, on_effect) }
-            <SpeedMenu pace={page.time.pace()} {is_adaptive} send={on_time.clone()} />
+            <SpeedMenu pace={page.playback.pace()} {is_adaptive} send={on_time.clone()} />
             <div class="track">
                 <span class="clock" role="timer" aria-label={label!("page-simulated-time")} ref={clock} />
                 { timeline }

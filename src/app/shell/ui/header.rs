@@ -1,7 +1,7 @@
 //! The header of every screen: a tab for each [`Place`], such as *Lessons* or *Sandbox*, and the pop-ups of *Settings*
 //! and *Share*.
 
-use crate::app::common::model::preferences::{Choices, Preference};
+use crate::app::common::model::preferences::{Preference, Preferences};
 use crate::app::common::ui::browser;
 use crate::app::common::ui::button::{Button, ButtonKind};
 use crate::app::common::ui::controls::close_button;
@@ -51,7 +51,7 @@ pub struct Header {
     /// The section of the page whose tab is marked as current.
     pub current_place: Place,
     pub popup: Option<Popup>,
-    pub preferences: Choices,
+    pub preferences: Preferences,
     pub share_target: ShareTarget,
 }
 
@@ -146,7 +146,7 @@ impl Header {
                     </Button>
                 </nav>
                 <Button class="share" expanded={is_share_open} onclick={on_share}>{ label!("page-share") }</Button>
-                if self.preferences.is_projector && gloo_utils::document().fullscreen_enabled() {
+                if self.preferences.is_presenting && gloo_utils::document().fullscreen_enabled() {
                     <Button
                         class="full-screen"
                         label={label!("presentation-full-screen")}
@@ -158,7 +158,7 @@ impl Header {
                         </svg>
                     </Button>
                 }
-                if self.preferences.is_projector {
+                if self.preferences.is_presenting {
                     <Button class="exit" onclick={onclick(HeaderMsg::Prefer(Preference::Presentation(false)))}>
                         { label!("presentation-exit") }
                     </Button>

@@ -5,7 +5,7 @@ use super::settings::has_character_shortcuts;
 use crate::app::common::ui::browser;
 use crate::app::panels::documents::model::history::Direction;
 use crate::app::shell::model::shortcuts::{Key, Shortcut};
-use crate::app::stage::playback::model::player::TimeMsg;
+use crate::app::stage::playback::model::player::PlaybackMsg;
 use wasm_bindgen::JsCast;
 use yew::prelude::*;
 
@@ -69,7 +69,7 @@ fn recognise_key(event: &KeyboardEvent) -> Option<Key> {
         return None;
     }
     let (key, is_shifted) = (event.key(), event.shift_key());
-    let playback_key = |msg: TimeMsg| Some(Key::Playback(msg));
+    let playback_key = |msg: PlaybackMsg| Some(Key::Playback(msg));
     let turns_pages = || !is_shifted && browser::has_element("[data-view=projector]");
     match key.as_str() {
         _ if key.trim().len() == 1 && !has_character_shortcuts() => None,
@@ -78,17 +78,17 @@ fn recognise_key(event: &KeyboardEvent) -> Option<Key> {
         "Escape" => Some(Key::Shortcut(Shortcut::Escape)),
         // The state editor hides the run, so the remaining keys do not apply.
         _ if browser::has_element(".setting-up") => None,
-        " " => playback_key(TimeMsg::PlayPause),
+        " " => playback_key(PlaybackMsg::PlayPause),
         // Presenters' remote controls differ in the pair of keys that they send.
         "ArrowRight" | "ArrowDown" if turns_pages() => Some(Key::Shortcut(Shortcut::Page(true))),
         "ArrowLeft" | "ArrowUp" if turns_pages() => Some(Key::Shortcut(Shortcut::Page(false))),
-        "ArrowRight" => playback_key(TimeMsg::Step { is_event: is_shifted }),
+        "ArrowRight" => playback_key(PlaybackMsg::Step { is_event: is_shifted }),
         // The third button of a presenter's remote control sends one of these.
         "b" | "B" | "." => Some(Key::ToggleProse),
         // The flag is true for paging forward.
         "PageDown" => Some(Key::Shortcut(Shortcut::Page(true))),
         "PageUp" => Some(Key::Shortcut(Shortcut::Page(false))),
-        "ArrowLeft" => playback_key(TimeMsg::Back { is_event: is_shifted }),
+        "ArrowLeft" => playback_key(PlaybackMsg::Back { is_event: is_shifted }),
 
         // The keys 1 to 9 become the indices 0 to 8.
         _ => key.parse::<usize>().ok().and_then(|number| number.checked_sub(1)).map(Shortcut::Digit).map(Key::Shortcut),

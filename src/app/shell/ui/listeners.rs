@@ -8,7 +8,7 @@ use crate::app::common::ui::bridge::{Bridge, bytes, payload};
 use crate::app::common::ui::browser;
 use crate::app::places::assignments::model::collect::CollectMsg;
 use crate::app::places::assignments::model::state::AssignmentMsg;
-use crate::app::places::check_logs::model::state::TraceMsg;
+use crate::app::places::check_logs::model::state::CheckLogsMsg;
 use crate::app::shell::model::app::AppMsg;
 use crate::app::shell::model::message::PageMsg;
 use crate::app::stage::run::model::effect::Effect;
@@ -26,8 +26,10 @@ fn app_message(msg: impl Into<AppMsg>) -> Option<RootMsg> {
     Some(RootMsg::App(msg.into()))
 }
 
-fn import_message(event: &Event, to_msg: fn(Box<Imported>) -> TraceMsg) -> Option<RootMsg> {
-    app_message(PageMsg::CheckLogs(Imported::from_bytes(&bytes(event)?).map(Box::new).map_or(TraceMsg::Failed, to_msg)))
+fn import_message(event: &Event, to_msg: fn(Box<Imported>) -> CheckLogsMsg) -> Option<RootMsg> {
+    app_message(PageMsg::CheckLogs(
+        Imported::from_bytes(&bytes(event)?).map(Box::new).map_or(CheckLogsMsg::Failed, to_msg),
+    ))
 }
 
 /// Renders the effect of each input event before the next one.
@@ -59,7 +61,9 @@ pub fn listen(send: &Callback<RootMsg>) -> Vec<EventListener> {
             Some(msg)
         }),
         listener(&document(), "visibilitychange", |_| app_message(PageMsg::TabHidden(document().hidden()))),
-        listener(&document(), Bridge::Open.name(), |event| app_message(Effect::Runs(RunsMsg::Given(payload(event))))),
+        listener(&document(), Bridge::Open.name(), |event| {
+            app_message(Effect::Runs(RunsMsg::OpenText(payload(event))))
+        }),
         listener(&document(), Bridge::Failed.name(), |event| {
             app_message(Effect::Notify(Notice::Failed(serde_json::from_str(&payload(event)).ok()?)))
         }),
@@ -67,10 +71,10 @@ pub fn listen(send: &Callback<RootMsg>) -> Vec<EventListener> {
             app_message(PageMsg::WorkerReport(payload(event), browser::now_ms()))
         }),
         listener(&document(), Bridge::LogsProgress.name(), |event| {
-            app_message(PageMsg::CheckLogs(payload(event).parse().map_or(TraceMsg::Cancel, TraceMsg::Progress)))
+            app_message(PageMsg::CheckLogs(payload(event).parse().map_or(CheckLogsMsg::Cancel, CheckLogsMsg::Progress)))
         }),
-        listener(&document(), Bridge::LogsImported.name(), |event| import_message(event, TraceMsg::Imported)),
-        listener(&document(), Bridge::LogsReread.name(), |event| import_message(event, TraceMsg::Reread)),
+        listener(&document(), Bridge::LogsImported.name(), |event| import_message(event, CheckLogsMsg::Imported)),
+        listener(&document(), Bridge::LogsReread.name(), |event| import_message(event, CheckLogsMsg::Reread)),
         listener(&document(), Bridge::VideoSaved.name(), |_| app_message(PageMsg::RecordingFinished)),
         listener(&document(), Bridge::HostRequest.name(), |event| app_message(PageMsg::HostRequest(payload(event)))),
         // Lets a test trigger the crash screen.

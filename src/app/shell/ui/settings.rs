@@ -1,7 +1,7 @@
 //! The *Settings* pop-up, with its switches for the theme, animation, presentation mode, shortcuts and the language.
 
 use crate::app::common::model::environment::PageEnvironment;
-use crate::app::common::model::preferences::{Choices, Preference, SystemOverride};
+use crate::app::common::model::preferences::{Preference, Preferences, SystemOverride};
 use crate::app::common::ui::browser::{self, Browser};
 use crate::app::common::ui::button::{Button, ButtonKind};
 use crate::app::common::ui::controls::segmented_control;
@@ -16,10 +16,10 @@ use yew::prelude::*;
 const SHORTCUTS_STORAGE_KEY: &str = "shortcuts.1";
 
 /// Passes the theme and the presentation mode to the styles.
-pub fn apply(preferences: Choices) {
+pub fn apply(preferences: Preferences) {
     let display_mode = if browser::is_embedded() {
         "embedded"
-    } else if preferences.is_projector {
+    } else if preferences.is_presenting {
         "projector"
     } else {
         ""
@@ -32,7 +32,7 @@ pub fn apply(preferences: Choices) {
     browser::set_root_attributes(theme, display_mode);
     // Only presentation mode has a button for full screen, so both end together.
     let document = gloo_utils::document();
-    if !preferences.is_projector && document.fullscreen_element().is_some() {
+    if !preferences.is_presenting && document.fullscreen_element().is_some() {
         document.exit_fullscreen();
     }
 }
@@ -108,7 +108,11 @@ fn CharacterShortcuts() -> Html {
     }
 }
 
-pub fn settings(preferences: Choices, on_prefer: &Callback<Preference>, on_language: &Callback<&'static str>) -> Html {
+pub fn settings(
+    preferences: Preferences,
+    on_prefer: &Callback<Preference>,
+    on_language: &Callback<&'static str>,
+) -> Html {
     use SystemOverride::{No, System, Yes};
     let switch_field = |label_id: &str, options: &[(&str, bool, Preference)]| {
         let options = options.iter().map(|&(option_id, is_on, preference)| (label!(option_id), is_on, preference));
@@ -123,9 +127,9 @@ pub fn settings(preferences: Choices, on_prefer: &Callback<Preference>, on_langu
     let theme_options = [("page-system", System), ("page-light", No), ("page-dark", Yes)]
         .map(|(id, is_dark)| (id, is_dark == preferences.is_dark, Preference::DarkTheme(is_dark)));
     let motion_options = [("page-system", System), ("page-on", No), ("page-off", Yes)]
-        .map(|(id, is_reduced)| (id, is_reduced == preferences.is_still, Preference::ReducedMotion(is_reduced)));
+        .map(|(id, is_reduced)| (id, is_reduced == preferences.reduces_motion, Preference::ReducedMotion(is_reduced)));
     let presentation_options = [("page-off", false), ("page-on", true)]
-        .map(|(id, is_on)| (id, is_on == preferences.is_projector, Preference::Presentation(is_on)));
+        .map(|(id, is_on)| (id, is_on == preferences.is_presenting, Preference::Presentation(is_on)));
     html! {
         <>
             { switch_field("page-theme", &theme_options) }

@@ -1,6 +1,6 @@
 //! The text beside the cluster view: the narration, the inspector, and the drawer with the open panel.
 //!
-//! It reads the view state (`page.look`), the lesson player (`page.school`) and the preferences (`page.choices`).
+//! It reads the view state, the lesson player and the preferences.
 
 use super::callbacks::Callbacks;
 use super::message::RootMsg;
@@ -31,7 +31,7 @@ use crate::app::stage::narration::view::summary::Narration;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::view_state::Overlay;
 use crate::app::stage::run::ui::PanelContext;
-use crate::app::stage::saved_runs::model::current::Run;
+use crate::app::stage::saved_runs::model::current::CurrentRun;
 use crate::app::stage::saved_runs::ui::opening::{bad_link, replay_progress};
 use crate::label;
 use crate::scenario::plain;
@@ -55,7 +55,7 @@ fn disabled_rules_warning(session: &Session) -> Html {
 
 /// Whether a panel is open beside the run. The state editor and *Why?* take the whole page instead.
 pub fn has_drawer(page: &Page) -> bool {
-    !matches!(page.look.overlay(), Overlay::None | Overlay::Screen(_) | Overlay::Why | Overlay::Details(_))
+    !matches!(page.view_state.overlay(), Overlay::None | Overlay::Screen(_) | Overlay::Why | Overlay::Details(_))
         && page.session().is_some()
         && page.runs.progress().is_none()
 }
@@ -63,7 +63,7 @@ pub fn has_drawer(page: &Page) -> bool {
 /// The current chapter, or else the narration.
 fn card_or_narration(page: &Page, narration: &Rc<Narration>, callbacks: &Callbacks) -> Option<Html> {
     let context @ PanelContext { run, session, .. } = callbacks.panel_context(page)?;
-    let glossary_entry = page.look.explained.map(|term| language().art(wording::words(session), term));
+    let glossary_entry = page.view_state.explained.map(|term| language().art(wording::words(session), term));
     let definition = glossary_entry.map(|(_name, definition)| definition);
     let source = page.source();
     if source.controls().is_by_hand {
@@ -72,14 +72,14 @@ fn card_or_narration(page: &Page, narration: &Rc<Narration>, callbacks: &Callbac
     if let Some(card) = source.chapter_card(narration) {
         let assignment = card.lesson_id.as_ref().and_then(|lesson| claim_for_lesson(lesson, &Browser));
         let can_hide_prose =
-            page.choices.is_projector && (run.shown_question().is_none() || page.school.course().is_some());
-        let card = if can_hide_prose { card.for_presentation(page.look.hides_prose) } else { card };
+            page.preferences.is_presenting && (run.shown_question().is_none() || page.lesson_player.course().is_some());
+        let card = if can_hide_prose { card.for_presentation(page.view_state.hides_prose) } else { card };
         return Some(show_card(&card, definition, assignment.map(|(_, url)| url), &context));
     }
     // Normally the header's tab leads back to a paused lesson. Embeds and presentations need a button for that, unless
     // a notice about the lesson is showing.
-    let offers_return_to_lesson = (browser::is_embedded() || page.choices.is_projector)
-        && page.school.has_left()
+    let offers_return_to_lesson = (browser::is_embedded() || page.preferences.is_presenting)
+        && page.lesson_player.has_left()
         && !matches!(page.notice, Some(Notice::LessonOver | Notice::LeftLesson));
     let caption = source.caption();
     let has_note = caption.as_ref().is_some_and(|caption| caption.is_note);
@@ -96,7 +96,7 @@ fn card_or_narration(page: &Page, narration: &Rc<Narration>, callbacks: &Callbac
 /// The QR code of a live question, while the class scans it.
 fn live_code(page: &Page, callbacks: &Callbacks) -> Option<Html> {
     let route = page.context().live_route()?;
-    let live = page.look.live_question.as_ref().filter(|live| live.shows_code)?;
+    let live = page.view_state.live_question.as_ref().filter(|live| live.shows_code)?;
     let on_close = callbacks.effect.reform(|()| Effect::ShowLiveCode(false));
     let question = plain(&live.chapter.text, QUESTION_CHARS_MAX);
     Some(html! { <QrDialog link={address::shared(route)} {question} {on_close} /> })
@@ -104,12 +104,12 @@ fn live_code(page: &Page, callbacks: &Callbacks) -> Option<Html> {
 
 /// Whether this visit is or began in presentation mode, which a lecturer leaves to edit a walkthrough.
 fn is_for_class(page: &Page) -> bool {
-    page.choices.is_projector || address::current().other_parameters.get("projector").is_some()
+    page.preferences.is_presenting || address::current().other_parameters.get("projector").is_some()
 }
 
 fn current_panel(page: &Page, callbacks: &Callbacks) -> Option<Html> {
     let (context, on_effect) = (&callbacks.panel_context(page)?, &callbacks.effect);
-    let content = match page.look.overlay() {
+    let content = match page.view_state.overlay() {
         Overlay::NewCluster => new_cluster::ui::form::panel(
             &page.panels.new_cluster,
             on_effect,
@@ -132,7 +132,7 @@ fn current_panel(page: &Page, callbacks: &Callbacks) -> Option<Html> {
             &callbacks.page.reform(PageMsg::IncludedChapter),
             &callbacks.page.reform(PageMsg::Document),
         ),
-        Overlay::Agenda => walkthrough::ui::agenda::panel(page.school.course()?, on_effect),
+        Overlay::Agenda => walkthrough::ui::agenda::panel(page.lesson_player.course()?, on_effect),
         Overlay::Branches => branches::ui::list::panel(context),
         Overlay::Why => why::ui::panel(page.explanation()?, context, &callbacks.page.reform(PageMsg::Why)),
         Overlay::Share => match page.shared_table() {
@@ -174,7 +174,7 @@ pub fn sidebar(
 ) -> Html {
     let (notice, on_runs_msg) = (callbacks.notice(page), callbacks.effect.reform(Effect::Runs));
     // With a key for each panel, Yew does not reuse the elements of one for the next.
-    let panel_key = format!("{:?}", page.look.overlay());
+    let panel_key = format!("{:?}", page.view_state.overlay());
     // Most panels open in a drawer, which then also shows the notice. The others take the place of the narration.
     let (drawer, inline_panel, notice) = match current_panel(page, callbacks) {
         Some(panel) if has_drawer(page) => (
@@ -187,14 +187,14 @@ pub fn sidebar(
     let panel_key = if inline_panel.is_some() { panel_key } else { String::new() };
     let note_above_panel = page.context().shown_note().filter(|_| inline_panel.is_some()).map(note_text);
     let step_list = (inline_panel.is_none() && page.runs.progress().is_none()).then_some(step_list);
-    let content = match (page.runs.progress(), page.runs.run()) {
+    let content = match (page.runs.progress(), page.runs.current()) {
         (Some(progress), _) => replay_progress(progress, &on_runs_msg),
-        (None, Run::Opening) => html! {},
-        (None, Run::Bad(error)) => bad_link(error, page.runs.has_back(&Browser), &on_runs_msg),
-        (None, Run::Shown(_)) if page.look.overlay() == Overlay::NewCluster => {
+        (None, CurrentRun::Opening) => html! {},
+        (None, CurrentRun::InvalidLink(error)) => bad_link(error, page.runs.has_back(&Browser), &on_runs_msg),
+        (None, CurrentRun::Shown(_)) if page.view_state.overlay() == Overlay::NewCluster => {
             html! { <p class="says">{ label!("page-new-cluster-preview") }</p> }
         }
-        (None, Run::Shown(_)) => {
+        (None, CurrentRun::Shown(_)) => {
             inline_panel.or_else(|| card_or_narration(page, narration, callbacks)).unwrap_or_default()
         }
     };
@@ -202,7 +202,8 @@ pub fn sidebar(
         page.author.is_active && page.walkthrough().is_none_or(|walkthrough| *walkthrough == page.author.draft);
     let can_add_step = page.walkthrough().is_none();
     let on_author_msg = callbacks.page.reform(PageMsg::Walkthrough);
-    let sandbox_session = page.session().filter(|_| !page.look.is_setting_up() && page.school.course().is_none());
+    let sandbox_session =
+        page.session().filter(|_| !page.view_state.is_setting_up() && page.lesson_player.course().is_none());
     let quotation = page.callout.as_ref().map(Callout::quotation);
     let inline_callout = if is_callout_in_cluster { None } else { page.callout.as_ref() };
     html! {
@@ -215,7 +216,7 @@ pub fn sidebar(
                     if let Some(session) = sandbox_session {
                         { disabled_rules_warning(session) }
                     }
-                    if is_authoring && page.look.overlay() == Overlay::None {
+                    if is_authoring && page.view_state.overlay() == Overlay::None {
                         { author_bar(&page.author, &page.lesson_tracker.lessons, can_add_step, &on_author_msg) }
                     }
                     if let Some(note) = note_above_panel {

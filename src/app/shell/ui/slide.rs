@@ -53,7 +53,7 @@ impl SlideView {
         let Some((layout, host)) = self.viewport.layout.as_ref().zip(host()) else { return };
         self.viewport.motion.set_wave_progress(wave.progress, wave.only_message);
         self.viewport.motion.draw(&self.slide.scene, layout, at_us, 0.0, /* has_reduced_motion */ true);
-        let area = layout.ground();
+        let area = layout.area();
         for (name, pixels) in [
             ("--r", layout.radius),
             ("--stage-width", area.width),
@@ -95,7 +95,7 @@ impl SlideView {
                     motion={viewport.motion.clone()}
                     selected={None}
                     pointed={ReplicaSet::default()}
-                    size={Some((layout.ground().width, layout.ground().height))}
+                    size={Some((layout.area().width, layout.area().height))}
                     badges={slide.badges.clone()}
                     clients={slide.clients.clone()}
                     request_receipt={slide.request_receipt.clone()}

@@ -17,7 +17,7 @@ use crate::app::stage::cluster::view::shapes::{point, translation};
 use crate::raft::{ReplicaSet, RoleKind};
 use yew::prelude::*;
 
-/// The radius of a halo, as a multiple of the outer radius of the node's timer arc (`measures.outer`).
+/// The radius of a halo, as a multiple of the outer radius of the node's timer arc.
 const HALO_SCALE: f64 = 1.08;
 /// The length of the three lines that a phone reserves for a callout.
 const SHORT_BLOCK_EM: f64 = 66.0;
@@ -32,7 +32,7 @@ fn counted_positions<'a>(
     let speaker_has_ballot =
         scene.nodes.iter().zip(&layout.nodes).any(|(node, layout)| node.id == callout.node && layout.has_ballot());
     let counted_nodes = if speaker_has_ballot { ReplicaSet::default() } else { callout.reason.counted_nodes };
-    let placed_nodes = scene.nodes.iter().zip(&layout.spots);
+    let placed_nodes = scene.nodes.iter().zip(&layout.positions);
     placed_nodes.filter(move |(node, _)| counted_nodes.contains(node.id)).map(|(_, position)| position)
 }
 
@@ -48,10 +48,10 @@ fn tail(&Bubble { tail: [root, tip], font_size, .. }: &Bubble) -> Html {
 /// The halos and the tail, which lie below the arrows and the nodes.
 fn background(callout: &Callout, bubble: Option<&Bubble>, scene: &Scene, layout: &SceneLayout) -> Html {
     let halo = |class: &'static str, position: &NodePosition| {
-        html! { <circle {class} transform={translation(position.at)} r={px(HALO_SCALE * position.measures.outer)} /> }
+        html! { <circle {class} transform={translation(position.centre)} r={px(HALO_SCALE * position.measures.outer_radius)} /> }
     };
     let counted_halos = counted_positions(callout, scene, layout).map(|position| halo("counted-halo", position));
-    let speaker = scene.nodes.iter().zip(&layout.spots).find(|(node, _)| node.id == callout.node);
+    let speaker = scene.nodes.iter().zip(&layout.positions).find(|(node, _)| node.id == callout.node);
     let speaker_halo = speaker.map(|(_, position)| halo("callout-node", position));
     html! { <g>{ for counted_halos }{ speaker_halo }{ bubble.map(tail) }</g> }
 }
@@ -73,7 +73,7 @@ fn bubble_body(Bubble { rect, font_size, heading: heading_lines, reason: reason_
 
 /// The bubble and the check marks of the counted nodes. A screen reader gets the callout from the text column.
 fn foreground(callout: &Callout, bubble: Option<&Bubble>, scene: &Scene, layout: &SceneLayout) -> Html {
-    let check_mark = |&NodePosition { at: (x, y), radius, .. }: &NodePosition| {
+    let check_mark = |&NodePosition { centre: (x, y), radius, .. }: &NodePosition| {
         let transform = translation((x + 0.85 * radius, y - 0.6 * radius));
         html! { <g class="counted" {transform}>{ mark(MarkKind::Yes, layout.mark_radius()) }</g> }
     };

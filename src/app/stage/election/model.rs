@@ -3,7 +3,7 @@
 //! meaning.
 
 use crate::app::stage::cluster::model::actions::{ClusterAction, Selected};
-use crate::app::stage::playback::model::player::TimeMsg;
+use crate::app::stage::playback::model::player::PlaybackMsg;
 use crate::app::stage::run::model::branch_message::BranchMsg;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::view_state::ViewMsg;
@@ -75,14 +75,16 @@ impl ElectionInput {
         let (position, has_future) = (session.position(), session.has_future());
         let deliver = |message| Self::Act(ClusterAction::Deliver(message));
         Some(match *effect {
-            Effect::View(ViewMsg::Choose(Some(Selected::Node(node)))) => Self::Act(ClusterAction::TimeOut(node)),
-            Effect::View(ViewMsg::Choose(Some(Selected::Message(message))))
+            Effect::View(ViewMsg::Select(Some(Selected::Node(node)))) => Self::Act(ClusterAction::TimeOut(node)),
+            Effect::View(ViewMsg::Select(Some(Selected::Message(message))))
             | Effect::Act(ClusterAction::Deliver(message))
             | Effect::ActExactly(ClusterAction::Deliver(message)) => deliver(message),
             Effect::Branches(BranchMsg::Redo) if has_future && session.to_redo().is_none() => Self::GoTo(position + 1),
-            Effect::Playback(TimeMsg::Step { .. }) if has_future => Self::GoTo(position + 1),
-            Effect::Playback(TimeMsg::Step { .. }) => next_vote_message(session.sim()).map_or(Self::Nothing, deliver),
-            Effect::Playback(TimeMsg::Back { .. }) => Self::GoTo(position.saturating_sub(1)),
+            Effect::Playback(PlaybackMsg::Step { .. }) if has_future => Self::GoTo(position + 1),
+            Effect::Playback(PlaybackMsg::Step { .. }) => {
+                next_vote_message(session.sim()).map_or(Self::Nothing, deliver)
+            }
+            Effect::Playback(PlaybackMsg::Back { .. }) => Self::GoTo(position.saturating_sub(1)),
             // The session would undo its newest step, but the user is looking at an earlier one.
             Effect::Branches(BranchMsg::Undo) if has_future => Self::GoTo(position.saturating_sub(1)),
             Effect::Branches(BranchMsg::Undo) => Self::Undo,

@@ -8,7 +8,7 @@ use crate::app::common::ui::address;
 use crate::app::common::ui::button::{Button, ButtonKind};
 use crate::app::common::ui::controls;
 use crate::app::stage::cluster::model::actions::ClusterAction;
-use crate::app::stage::playback::model::player::TimeMsg;
+use crate::app::stage::playback::model::player::PlaybackMsg;
 use crate::app::stage::run::model::branch_message::BranchMsg;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::ui::PanelContext;
@@ -23,8 +23,8 @@ pub fn panel(&PanelContext { run, session, on_effect, .. }: &PanelContext<'_>) -
     let restart_effect = (!session.actions().is_empty()).then_some(Effect::RestartElection);
     let sandbox_route = Route { fragment: session.run().to_link(), ..address::current().to_subject(Subject::Sandbox) };
     let watch_button = if run.playback.watched_moment().is_some() {
-        let text = if run.playback.is_going() { label!("page-pause") } else { label!("page-continue") };
-        Some((text, Effect::Playback(TimeMsg::PlayPause)))
+        let text = if run.playback.is_active() { label!("page-pause") } else { label!("page-continue") };
+        Some((text, Effect::Playback(PlaybackMsg::PlayPause)))
     } else {
         run.can_watch().then(|| (label!("page-watch"), Effect::WatchFromStart))
     };

@@ -6,7 +6,7 @@ use super::view::list::ListedStep;
 use crate::app::common::ui::browser;
 use crate::app::common::ui::button::{Button, ButtonKind};
 use crate::app::common::ui::controls::click_handler;
-use crate::app::stage::playback::model::player::TimeMsg;
+use crate::app::stage::playback::model::player::PlaybackMsg;
 use crate::label;
 use std::rc::Rc;
 use wasm_bindgen::prelude::*;
@@ -24,7 +24,7 @@ pub struct StepListProps {
     pub current: Option<u64>,
     /// The positions of the steps that inject or repair a fault.
     pub fault_positions: Vec<u64>,
-    pub on_time: Callback<TimeMsg>,
+    pub on_time: Callback<PlaybackMsg>,
 }
 
 /// The button to which a key press moves the focus. The list is one tab stop, and the up and down arrows move within
@@ -110,7 +110,7 @@ pub fn StepList(StepListProps { steps, current, fault_positions, on_time }: &Ste
                     kind={ButtonKind::Row}
                     {tabindex}
                     current={(Some(index) == current_index).then_some("step")}
-                    onclick={click_handler(TimeMsg::GoToStep(position), on_time)}
+                    onclick={click_handler(PlaybackMsg::GoToStep(position), on_time)}
                 >
                     { name.clone() }
                 </Button>

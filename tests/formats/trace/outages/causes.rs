@@ -82,7 +82,7 @@ fn a_shutdown_without_a_timestamp_keeps_the_leadership_before_it() {
     assert_eq!(last_row(&at_end_of_file).leaderless_ms, Some(20.0));
     for log in [log, unrelated, at_end_of_file] {
         let timeline = leadership_timeline(&Replay::new(text(log).sections.remove(0).trace));
-        assert!(timeline.reigns[0].term == 4 && timeline.reigns[0].span_us.1 >= 72 * 3_600_000_000);
+        assert!(timeline.periods[0].term == 4 && timeline.periods[0].span_us.1 >= 72 * 3_600_000_000);
     }
 }
 

@@ -2,7 +2,7 @@
 
 use crate::app::common::ui::button::{Button, ButtonKind};
 use crate::app::common::view::wording::{self, language};
-use crate::app::stage::playback::model::player::TimeMsg;
+use crate::app::stage::playback::model::player::PlaybackMsg;
 use crate::app::stage::run::model::effect::Effect;
 use crate::label;
 use crate::session::Session;
@@ -13,7 +13,7 @@ use yew::prelude::*;
 pub fn properties(session: &Session, on_effect: &Callback<Effect>, on_shrink: &Callback<()>) -> Html {
     let (terminology, violations) = (wording::words(session), session.sim().violations());
     let seek_button = |text: String, step: u64| {
-        let onclick = on_effect.reform(move |_| Effect::Playback(TimeMsg::GoToStep(step)));
+        let onclick = on_effect.reform(move |_| Effect::Playback(PlaybackMsg::GoToStep(step)));
         html! { <Button {onclick}>{ text }</Button> }
     };
     let property_item = |property: Property| {

@@ -96,7 +96,7 @@ pub fn tables(run: RunContext<'_>, session: &Session, on_effect: &Callback<Effec
                 { table_head }
                 <tbody>
                     { for leader_names.into_iter().map(leader_row) }
-                    { row(label!("statistics-no-leader"), &|column| language().time(column.costs.nobody_us)) }
+                    { row(label!("statistics-no-leader"), &|column| language().time(column.costs.leaderless_us)) }
                 </tbody>
             </table>
             <p class="do">

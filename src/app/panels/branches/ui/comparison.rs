@@ -1,4 +1,4 @@
-//! Draws a second run beside the current one. It is another branch ([`ComparisonTarget::Future`]), the same cluster
+//! Draws a second run beside the current one. It is another branch ([`ComparisonTarget::Branch`]), the same cluster
 //! under the other protocol, or the second of a pair of runs that are shown together.
 
 use crate::app::common::ui::button::{Button, ButtonSize};

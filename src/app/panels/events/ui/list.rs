@@ -8,7 +8,7 @@ use crate::app::common::view::message_filter::EventFilter;
 use crate::app::common::view::table_parts::Withheld;
 use crate::app::common::view::wording::{self, language};
 use crate::app::panels::events::view::history::{EventLine, events};
-use crate::app::stage::playback::model::player::TimeMsg;
+use crate::app::stage::playback::model::player::PlaybackMsg;
 use crate::app::stage::run::model::context::RunContext;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::view_state::{Tab, ViewMsg};
@@ -21,10 +21,10 @@ use yew::prelude::*;
 const PAST_ROWS: usize = 60;
 const FUTURE_ROWS: usize = 20;
 
-/// The search field and the two drop-down lists. Each emits the whole new filter, which the view state calls `sieve`.
+/// The search field and the two drop-down lists. Each emits the whole new filter.
 fn filter_controls(session: &Session, filter: &EventFilter, on_effect: &Callback<Effect>) -> Html {
     let current_filter = filter.clone();
-    let on_change = on_effect.reform(|filter| Effect::View(ViewMsg::Sieve(filter)));
+    let on_change = on_effect.reform(|filter| Effect::View(ViewMsg::FilterHistory(filter)));
     let on_search = on_change
         .reform(move |event: InputEvent| EventFilter { search: input_value(&event), ..current_filter.clone() });
     let current_filter = filter.clone();
@@ -73,7 +73,7 @@ fn rows(list_label: String, lines: &[EventLine], on_effect: &Callback<Effect>) -
                 <Button
                     kind={ButtonKind::Row}
                     size={ButtonSize::Small}
-                    onclick={click_handler(Effect::Playback(TimeMsg::GoToStep(line.step)), on_effect)}
+                    onclick={click_handler(Effect::Playback(PlaybackMsg::GoToStep(line.step)), on_effect)}
                 >
                     { line.text.clone() }
                 </Button>
@@ -94,7 +94,7 @@ fn collapsed_history(session: &Session) -> Html {
 /// The list of past events. While a filter is set, a second list has the matching events that were already simulated
 /// beyond the current position.
 fn expanded_history(run: RunContext<'_>, session: &Session, on_effect: &Callback<Effect>) -> (Html, Option<Html>) {
-    let filter = &run.view_state.sieve;
+    let filter = &run.view_state.history_filter;
     let is_filtered = *filter != EventFilter::default();
     let future_row_count =
         if is_filtered && !run.has_open_question() && !run.conceals_future() { FUTURE_ROWS } else { 0 };
@@ -124,7 +124,7 @@ pub fn event_list(run: RunContext<'_>, session: &Session, pending_list: Html, on
         // The past events would give away the answer to a lesson's question.
         (hint("lessons-hidden-until-answer"), Default::default())
     } else if is_expanded {
-        (filter_controls(session, &run.view_state.sieve, on_effect), expanded_history(run, session, on_effect))
+        (filter_controls(session, &run.view_state.history_filter, on_effect), expanded_history(run, session, on_effect))
     } else {
         (collapsed_history(session), Default::default())
     };

@@ -23,7 +23,7 @@ pub struct PendingItem {
     /// Whether it is a delivery, which can be dropped.
     pub is_delivery: bool,
     /// Why the event has no due time: the message is held, or its node is paused.
-    pub waits: Option<&'static str>,
+    pub wait_reason: Option<&'static str>,
 }
 
 /// Describes the pending event of a task that has started slow work, such as a disk sync.
@@ -46,7 +46,8 @@ pub fn event_text(session: &Session, sim: &Sim, name: &EventName, summary: Optio
         EventName::Task { replica, number } => {
             let queue = tasks(sim, replica);
             let task = queue.into_iter().find(|task| task.number == u64::from(number));
-            let description = task.map(|task| task.says).or_else(|| end_of_work(session, replica, number.into()));
+            let description =
+                task.map(|task| task.description).or_else(|| end_of_work(session, replica, number.into()));
             description.map_or_else(Sentence::default, |description| language().pending_task(replica, description))
         }
         // In this mode a timer has no task of its own. Describe the poll task that will find it expired.
@@ -71,7 +72,7 @@ pub struct QueuedTask {
     /// When it is due, in global microseconds.
     pub due_us: u64,
     /// A short description of the task.
-    pub says: Sentence,
+    pub description: Sentence,
 }
 
 /// The tasks that are queued on a replica's executor, in order; empty if the replica is down.
@@ -95,7 +96,9 @@ pub fn tasks(sim: &Sim, replica: ReplicaId) -> Vec<QueuedTask> {
         other_kind => language().task(other_kind),
     };
     let queue = raft_client.queue().into_iter();
-    queue.map(|(due_us, number, kind)| QueuedTask { number, due_us, says: describe_task(kind, due_us) }).collect()
+    queue
+        .map(|(due_us, number, kind)| QueuedTask { number, due_us, description: describe_task(kind, due_us) })
+        .collect()
 }
 
 /// The first `limit` pending events in the order in which they are due, and the total number of pending events.
@@ -113,7 +116,7 @@ pub fn pending(session: &Session, limit: usize) -> (Vec<PendingItem>, usize) {
             at_us: event.at_us,
             text: event_text(session, sim, &event.name, summary.as_ref()),
             is_delivery: summary.is_some(),
-            waits: (event.at_us == NEVER).then(|| language().waits(is_held)),
+            wait_reason: (event.at_us == NEVER).then(|| language().waits(is_held)),
         }
     });
     (items.collect(), events.len())

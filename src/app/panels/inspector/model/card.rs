@@ -141,7 +141,7 @@ fn event_card(run: RunContext<'_>, session: &Session, event: EventView) -> Inspe
             (inspection.primary_offer, inspection.actions) = (offers.next(), offers.collect());
         }
     }
-    let is_protocol_view = run.view_state.is_close;
+    let is_protocol_view = run.view_state.is_protocol_view;
     if is_protocol_view || matches!(run.view_state.overlay(), Overlay::Details(_)) {
         inspection.rules = event.reaction.iter().flat_map(|reaction| reaction.rules.clone()).collect();
     }
@@ -199,12 +199,12 @@ impl Inspection {
         let is_unfolded = run.view_state.overlay() == Overlay::Details(subject);
         let is_always_unfolded = matches!(subject, Selected::Link(..) | Selected::Partition);
         let toggle = if is_unfolded {
-            Effect::View(ViewMsg::Choose(Some(subject)))
+            Effect::View(ViewMsg::Select(Some(subject)))
         } else {
             Effect::Toggle(Overlay::Details(subject))
         };
-        details.acts.retain(|button| {
-            let ButtonAction::Do(commands) = &button.does else { return true };
+        details.actions.retain(|button| {
+            let ButtonAction::Perform(commands) = &button.action else { return true };
             run.allows(commands)
                 && !self.primary_offer.iter().chain(&self.actions).any(|offer| offers_same_command(offer, commands))
         });

@@ -14,7 +14,7 @@ use crate::app::panels::inspector::view::fields::{self, Row};
 use crate::app::stage::cluster::model::actions::{Selected, shutdown};
 use crate::app::stage::cluster::model::description::describe;
 use crate::app::stage::cluster::view::scene::next_value;
-use crate::app::stage::playback::model::player::TimeMsg;
+use crate::app::stage::playback::model::player::PlaybackMsg;
 use crate::explain::{Question, entry_at, entry_on, holders};
 use crate::label;
 use crate::raft::{Replica, ReplicaId, RoleKind, Traffic, Verdict};
@@ -30,7 +30,7 @@ use crate::text::{Sentence, capital};
 pub struct Table {
     pub caption: String,
     /// The column headings.
-    pub heads: Vec<String>,
+    pub headings: Vec<String>,
     /// The cells, row by row.
     pub rows: Vec<Vec<String>>,
 }
@@ -48,11 +48,11 @@ pub struct List {
 #[derive(Clone, Debug, PartialEq)]
 pub enum ButtonAction {
     /// Applies commands as one action.
-    Do(Vec<Command>),
+    Perform(Vec<Command>),
     /// Controls playback, for example by going to an earlier event.
-    Time(TimeMsg),
+    Playback(PlaybackMsg),
     /// Opens the details of another subject.
-    Look(Selected),
+    Inspect(Selected),
 }
 
 /// A button in the inspector.
@@ -61,7 +61,7 @@ pub struct Button {
     /// The label.
     pub text: String,
     /// The effect of selecting the button.
-    pub does: ButtonAction,
+    pub action: ButtonAction,
 }
 
 /// The parameter that a numeric field sets.
@@ -70,15 +70,15 @@ pub enum Purpose {
     /// The delay to add to a message, in microseconds.
     Delay(FlightName),
     /// The time between a message and its duplicate, in microseconds. The fields are its sender, receiver and number.
-    Again(ReplicaId, ReplicaId, u32),
+    Duplicate(ReplicaId, ReplicaId, u32),
     /// The rate of a node's clock, in local microseconds per million global ones.
     Clock(ReplicaId),
     /// The interval between a client's periodic writes, in microseconds.
-    Steadily(u8),
+    WriteInterval(u8),
     /// The spacing between the voters' election timeouts, in microseconds. `StaggerTimeouts` is another name for it.
     StaggerTimeouts,
     /// The delay to add to a timer, in microseconds.
-    PushBack(EventName),
+    Postpone(EventName),
 }
 
 impl Purpose {
@@ -89,13 +89,13 @@ impl Purpose {
             Self::Delay((from, to, message_number, is_copy)) => {
                 Command::Delay { from, to, number: message_number, is_copy, by_us: value }
             }
-            Self::Again(from, to, message_number) => {
+            Self::Duplicate(from, to, message_number) => {
                 Command::Duplicate { from, to, number: message_number, after_us: value }
             }
             Self::Clock(replica) => Command::SetClock { replica, rate_ppm: value },
-            Self::Steadily(client) => Command::SetRate { client, every_us: value },
+            Self::WriteInterval(client) => Command::SetRate { client, every_us: value },
             Self::StaggerTimeouts => Command::SpaceTimers { apart_us: value },
-            Self::PushBack(event) => Command::PushBack { event, by_us: value },
+            Self::Postpone(event) => Command::PushBack { event, by_us: value },
         }
     }
 
@@ -105,9 +105,9 @@ impl Purpose {
     pub const fn first(self) -> (u32, u32) {
         match self {
             Self::Delay(_) => (100_000, 1_000),
-            Self::Again(..) => (20_000, 1_000),
+            Self::Duplicate(..) => (20_000, 1_000),
             Self::Clock(_) => (1_000_000, 10_000),
-            Self::Steadily(_) | Self::PushBack(_) => (500_000, 1_000),
+            Self::WriteInterval(_) | Self::Postpone(_) => (500_000, 1_000),
             Self::StaggerTimeouts => (300_000, 1_000),
         }
     }
@@ -124,7 +124,7 @@ pub struct Details {
     /// Its tables, such as a leader's replication state or a client's requests.
     pub tables: Vec<Table>,
     /// The actions that apply to it.
-    pub acts: Vec<Button>,
+    pub actions: Vec<Button>,
     /// The actions that take a numeric value.
     pub numbers: Vec<Purpose>,
     /// For a link: its sender, its receiver and its editable conditions.
@@ -136,7 +136,7 @@ pub struct Details {
 }
 
 fn command_button(text: String, command: Command) -> Button {
-    Button { text, does: ButtonAction::Do(vec![command]) }
+    Button { text, action: ButtonAction::Perform(vec![command]) }
 }
 
 /// The details of a subject; `None` if it does not exist.
@@ -167,14 +167,14 @@ fn node_details(session: &Session, id: ReplicaId) -> Option<Details> {
     let other_nodes = sim.ids().filter(|&other| other != id);
     let link_buttons = other_nodes.map(|to| Button {
         text: wording::plain(session, &language().to(to)),
-        does: ButtonAction::Look(Selected::Link(id, to)),
+        action: ButtonAction::Inspect(Selected::Link(id, to)),
     });
     Some(Details {
         title: description.name,
         reason: description.reason,
         rows,
         tables: replication_table(session, id).into_iter().collect(),
-        acts: node_actions(session, id),
+        actions: node_actions(session, id),
         numbers: vec![Purpose::Clock(id)],
         list: task_list(session, id),
         links: link_buttons.collect(),
@@ -203,7 +203,7 @@ fn node_actions(session: &Session, id: ReplicaId) -> Vec<Button> {
     if let Some(vote_response) = last_vote(session, id) {
         buttons.push(Button {
             text: label!("details-explain-vote"),
-            does: ButtonAction::Look(Selected::Message(vote_response)),
+            action: ButtonAction::Inspect(Selected::Message(vote_response)),
         });
     }
     buttons.push(command_button(label!("details-shut-down"), shutdown(replica)));
@@ -213,7 +213,8 @@ fn node_actions(session: &Session, id: ReplicaId) -> Vec<Button> {
     buttons.extend(log_actions(session, id));
     // The node runs the next task if it has the next event, or is in the middle of the current one.
     if sim.next_event().is_some_and(|event| event.replica == id) || sim.open_on() == Some(id) {
-        buttons.push(Button { text: label!("details-run-one-task"), does: ButtonAction::Time(TimeMsg::Task) });
+        buttons
+            .push(Button { text: label!("details-run-one-task"), action: ButtonAction::Playback(PlaybackMsg::Task) });
     }
     buttons
 }
@@ -259,7 +260,7 @@ fn replication_table(session: &Session, id: ReplicaId) -> Option<Table> {
     };
     let caption = label!("details-replication-state");
     let rows: Vec<Vec<String>> = peer_lines.iter().map(row).collect();
-    (!rows.is_empty()).then(|| Table { caption, heads: headings.map(str::to_owned).collect(), rows })
+    (!rows.is_empty()).then(|| Table { caption, headings: headings.map(str::to_owned).collect(), rows })
 }
 
 /// The tasks that are queued on a node's executor, each with a button that runs it now.
@@ -272,7 +273,7 @@ fn task_list(session: &Session, id: ReplicaId) -> Option<List> {
     let task = |task: QueuedTask| {
         let number = u32::try_from(task.number).ok()?;
         let event = EventName::Task { replica: id, number };
-        let text = language().task_at(&wording::plain(session, &task.says), task.due_us);
+        let text = language().task_at(&wording::plain(session, &task.description), task.due_us);
         Some(command_button(text, Command::RunNow { event }))
     };
     let buttons = tasks(sim, id).into_iter().filter_map(task).collect();
@@ -291,14 +292,14 @@ fn message_details(session: &Session, name: FlightName) -> Option<Details> {
     let causal_chain = Thread::of(session, (from, to, number));
     let cause_button = |&step: &u64| {
         let text = wording::plain(session, &wording::describe(session, session.trace_at(step)?, false));
-        Some(Button { text, does: ButtonAction::Time(TimeMsg::GoToStep(step)) })
+        Some(Button { text, action: ButtonAction::Playback(PlaybackMsg::GoToStep(step)) })
     };
     let cause_buttons = causal_chain.cause_steps.iter().take(CAUSES_MAX).filter_map(cause_button).collect();
     let in_flight_description = describe(session, Selected::Message(name));
     let (mut buttons, mut numeric_fields) = (Vec::new(), Vec::new());
     if in_flight_description.is_some() {
         numeric_fields = vec![Purpose::Delay(name)];
-        numeric_fields.extend(duplicate(session.sim(), name).map(|_| Purpose::Again(from, to, number)));
+        numeric_fields.extend(duplicate(session.sim(), name).map(|_| Purpose::Duplicate(from, to, number)));
         // A message that is held, or waits for a paused receiver (`door_us`), has no arrival time to swap.
         let has_arrival_time = |flight: &Flight| flight.held.is_none() && flight.door_us.is_none();
         let is_swappable = find_flight(session.sim(), name).is_some_and(has_arrival_time);
@@ -318,7 +319,7 @@ fn message_details(session: &Session, name: FlightName) -> Option<Details> {
         title: message_fields.line,
         reason: in_flight_description.map(|description| description.reason).unwrap_or_default(),
         rows: message_fields.rows,
-        acts: buttons,
+        actions: buttons,
         numbers: numeric_fields,
         list: Some(List {
             heading: constant(language().code(), "details-caused-by"),
@@ -335,23 +336,23 @@ fn link_details(session: &Session, from: ReplicaId, to: ReplicaId) -> Details {
 
     let set_both_directions = |is_cut: bool| {
         let command = |(from, to)| Command::SetCut { from, to, is_cut };
-        ButtonAction::Do([(from, to), (to, from)].map(command).to_vec())
+        ButtonAction::Perform([(from, to), (to, from)].map(command).to_vec())
     };
     let text = if is_cut { label!("details-restore-one-way") } else { label!("details-block-one-way") };
     Details {
         title: capital(&wording::plain(session, &language().link(from, to))),
         rows: fields::link(session, from, to),
-        acts: vec![
+        actions: vec![
             command_button(text, Command::SetCut { from, to, is_cut: !is_cut }),
             Button {
                 text: if is_cut { label!("details-restore-both-ways") } else { label!("details-block-both-ways") },
-                does: set_both_directions(!is_cut),
+                action: set_both_directions(!is_cut),
             },
         ],
         conditions: Some((from, to, sim.link(from, to))),
         links: vec![Button {
             text: capital(&wording::plain(session, &language().link(to, from))),
-            does: ButtonAction::Look(Selected::Link(to, from)),
+            action: ButtonAction::Inspect(Selected::Link(to, from)),
         }],
         ..Details::default()
     }
@@ -392,7 +393,7 @@ fn client_details(session: &Session, client_number: u8) -> Option<Details> {
         .flat_map(|client_state| client_state.requests().rev().take(REQUESTS_MAX).map(request))
         .collect();
     let headings = vec![label!("rpc-client"), label!("details-clients-view"), label!("details-actual-outcome")];
-    let table = Table { caption: label!("details-requests-newest-first"), heads: headings, rows: request_rows };
+    let table = Table { caption: label!("details-requests-newest-first"), headings, rows: request_rows };
     let write_command =
         client_state.map(|_| Command::ClientRequest { client: client_number, key: 0, value: next_value(sim) });
     let write_button = write_command.map(|command| command_button(label!("action-write"), command));
@@ -402,7 +403,7 @@ fn client_details(session: &Session, client_number: u8) -> Option<Details> {
     });
     let link_buttons = client_state.into_iter().flat_map(|_| sim.ids()).map(|to| Button {
         text: wording::plain(session, &language().to(to)),
-        does: ButtonAction::Look(Selected::Link(client_id(client_number), to)),
+        action: ButtonAction::Inspect(Selected::Link(client_id(client_number), to)),
     });
     Some(Details {
         title: capital(&wording::plain(session, &language().who(client_id(client_number)))),
@@ -414,8 +415,8 @@ fn client_details(session: &Session, client_number: u8) -> Option<Details> {
             .map(field_row)
             .collect(),
         tables: (!table.rows.is_empty()).then_some(table).into_iter().collect(),
-        acts: write_button.into_iter().chain(stop_button).collect(),
-        numbers: client_state.map(|_| Purpose::Steadily(client_number)).into_iter().collect(),
+        actions: write_button.into_iter().chain(stop_button).collect(),
+        numbers: client_state.map(|_| Purpose::WriteInterval(client_number)).into_iter().collect(),
         links: link_buttons.collect(),
         ..Details::default()
     })
@@ -440,7 +441,7 @@ fn entry_details(session: &Session, holder: Option<ReplicaId>, offset: u64) -> D
         reason: holder
             .and_then(|id| wording::entry(session, id, offset))
             .unwrap_or_else(|| wording::answer(session, Question::WhyNotCommitted { offset })),
-        tables: vec![Table { caption, heads: headings, rows: sim.ids().map(row).collect() }],
+        tables: vec![Table { caption, headings, rows: sim.ids().map(row).collect() }],
         ..Details::default()
     }
 }

@@ -133,7 +133,7 @@ pub fn inspector(
                             kind={ButtonKind::Quiet}
                             size={ButtonSize::Small}
                             label={label!("panel-close")}
-                            onclick={click_handler(Effect::View(ViewMsg::Choose(None)), on_effect)}
+                            onclick={click_handler(Effect::View(ViewMsg::Select(None)), on_effect)}
                         >
                             { "✕" }
                         </Button>

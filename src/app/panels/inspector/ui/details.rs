@@ -14,11 +14,11 @@ use yew::prelude::*;
 fn label_and_unit(purpose: Purpose) -> (String, &'static str) {
     match purpose {
         Purpose::Delay(_) => (label!("details-delay"), "ms"),
-        Purpose::Again(..) => (label!("details-duplicate-after"), "ms"),
+        Purpose::Duplicate(..) => (label!("details-duplicate-after"), "ms"),
         Purpose::Clock(_) => (label!("details-clock-rate"), "%"),
-        Purpose::Steadily(_) => (label!("details-write-interval"), "ms"),
+        Purpose::WriteInterval(_) => (label!("details-write-interval"), "ms"),
         Purpose::StaggerTimeouts => (label!("details-stagger-timeouts"), "ms"),
-        Purpose::PushBack(_) => (label!("details-delay-timer"), "ms"),
+        Purpose::Postpone(_) => (label!("details-delay-timer"), "ms"),
     }
 }
 
@@ -31,10 +31,10 @@ pub fn command_field(purpose: Purpose, on_effect: &Callback<Effect>) -> Html {
 }
 
 fn action_button(button: &details::Button, kind: ButtonKind, on_effect: &Callback<Effect>) -> Html {
-    let effect = match button.does.clone() {
-        ButtonAction::Do(commands) => Effect::perform(commands),
-        ButtonAction::Time(msg) => Effect::Playback(msg),
-        ButtonAction::Look(subject) => Effect::Toggle(Overlay::Details(subject)),
+    let effect = match button.action.clone() {
+        ButtonAction::Perform(commands) => Effect::perform(commands),
+        ButtonAction::Playback(msg) => Effect::Playback(msg),
+        ButtonAction::Inspect(subject) => Effect::Toggle(Overlay::Details(subject)),
     };
     html! { <Button {kind} onclick={on_effect.reform(move |_| effect.clone())}>{ button.text.clone() }</Button> }
 }
@@ -51,7 +51,7 @@ fn table(table: &Table) -> Html {
         <table class="data-table">
             <caption>{ table.caption.clone() }</caption>
             <thead>
-                <tr>{ for table.heads.iter().map(|heading| html! { <th scope="col">{ heading.clone() }</th> }) }</tr>
+                <tr>{ for table.headings.iter().map(|heading| html! { <th scope="col">{ heading.clone() }</th> }) }</tr>
             </thead>
             <tbody>
                 { for table.rows.iter().map(|row| html! { <tr>{ for row.iter().enumerate().map(cell) }</tr> }) }
@@ -79,7 +79,7 @@ pub fn details(details: &Details, on_effect: &Callback<Effect>) -> Html {
     let list_item = |button| html! { <li>{ action_button(button, ButtonKind::Text, on_effect) }</li> };
     html! {
         <div class="details">
-            { button_row(&details.acts) }
+            { button_row(&details.actions) }
             { for details.numbers.iter().map(|&purpose| command_field(purpose, on_effect)) }
             if !details.rows.is_empty() {
                 <dl class="detail-rows">{ for rows }</dl>

@@ -25,7 +25,7 @@ pub enum Kind {
     Number(u32, fn(&Run) -> Option<u32>, fn(&mut Run, u32)),
     Seed,
     /// A checkbox.
-    Tick(fn(&Run) -> Option<bool>, fn(&mut Run, bool)),
+    Checkbox(fn(&Run) -> Option<bool>, fn(&mut Run, bool)),
     /// An index into the options that the message catalogue lists for the field.
     Choice(fn(&Run) -> Option<usize>, fn(&mut Run, usize)),
 }
@@ -55,7 +55,7 @@ const fn number_field(path: &'static str, (get, set): Accessors<u32>) -> Field {
 }
 
 const fn checkbox_field(path: &'static str, (get, set): Accessors<bool>) -> Field {
-    Field { path, kind: Kind::Tick(get, set) }
+    Field { path, kind: Kind::Checkbox(get, set) }
 }
 
 /// The fields that precede the protocol's own.
@@ -130,7 +130,7 @@ const KRAFT_FIELDS: [Field; 8] = [
     number_field("protocol.kraft.linger_ms", accessors!(KRaft, kraft => kraft.linger_ms)),
     Field {
         path: "protocol.kraft.bootstrap",
-        kind: Kind::Tick(
+        kind: Kind::Checkbox(
             |run| match &run.protocol {
                 ProtocolSettings::KRaft(kraft) => Some(kraft.bootstrap == Bootstrap::Voters),
                 ProtocolSettings::Classic(_) => None,
@@ -247,7 +247,7 @@ const RAFT_FIELDS: [Field; 13] = [
     checkbox_field(CHECK_QUORUM_PATH, accessors!(Classic, raft => raft.rules.check_quorum)),
     Field {
         path: "protocol.classic.pipelining",
-        kind: Kind::Tick(
+        kind: Kind::Checkbox(
             |run| match &run.protocol {
                 // `off`, the set of disabled rules, also stores this option.
                 ProtocolSettings::Classic(raft) => Some(raft.off.has_pipelining()),
@@ -321,7 +321,7 @@ pub struct Draft {
     /// One text for each of the [`fields`]: the typed text, `true` or `false`, or the index of the selected option.
     pub texts: Vec<String>,
     /// The disabled rules, by their names in scenario files.
-    pub off: Vec<&'static str>,
+    pub disabled_rules: Vec<&'static str>,
     /// The validation error, if there is one.
     pub error: Option<InputError>,
 }
@@ -334,11 +334,11 @@ impl Draft {
         let field_text = |field: &Field| match field.kind {
             Kind::Number(scale, get, _) => get(run).map_or_else(String::new, |number| format_number(number, scale)),
             Kind::Seed => run.seed.to_string(),
-            Kind::Tick(get, _) => get(run).unwrap_or(false).to_string(),
+            Kind::Checkbox(get, _) => get(run).unwrap_or(false).to_string(),
             Kind::Choice(get, _) => get(run).unwrap_or(0).to_string(),
         };
         let disabled_rules = run.protocol.switched_off();
-        Self { family, texts: fields(family).map(field_text).collect(), off: disabled_rules, error: None }
+        Self { family, texts: fields(family).map(field_text).collect(), disabled_rules, error: None }
     }
 
     /// The form with another text in one field. Lease reads need CheckQuorum, so choosing them turns it on, and turning
@@ -374,12 +374,12 @@ impl Draft {
             match field.kind {
                 Kind::Number(scale, _, set) => set(&mut run, read(field.path, text, scale)?),
                 Kind::Seed => run.seed = parse_seed(text)?,
-                Kind::Tick(_, set) => set(&mut run, text == "true"),
+                Kind::Checkbox(_, set) => set(&mut run, text == "true"),
                 Kind::Choice(_, set) => set(&mut run, text.parse().unwrap_or(0)),
             }
         }
         for rule in ProtocolSettings::rules(self.family) {
-            run.protocol.switch(rule, !self.off.contains(&rule));
+            run.protocol.switch(rule, !self.disabled_rules.contains(&rule));
         }
         if run.replicas != base.replicas {
             // The scheduled actions, initial states and names may refer to nodes that the resized cluster lacks.

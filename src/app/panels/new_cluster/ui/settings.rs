@@ -72,7 +72,7 @@ pub fn settings_fields(draft: &Draft, shows_node_counts: bool, on_change: &Callb
                     aria-invalid={error.is_some().to_string()}
                 />
             },
-            Kind::Tick(..) => {
+            Kind::Checkbox(..) => {
                 let is_checked = text == "true";
                 html! {
                     <input

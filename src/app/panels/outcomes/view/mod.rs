@@ -59,7 +59,7 @@ pub struct EntryOutlook {
 /// One row for each node, which says whether it would win an election that it started now.
 #[must_use]
 pub fn election_forecasts(session: &Session) -> Vec<Forecast> {
-    let forecast = |Candidacy { id, can_win, says: explanation }| {
+    let forecast = |Candidacy { id, can_win, explanation }| {
         let obstacle = prospect(session.sim(), session.playhead_us(), id).because;
         // `QuestionAnswer::Nothing` means that nothing keeps the node from winning.
         let can_start_election = (session.sim().campaign(id).is_some() || obstacle == QuestionAnswer::Nothing)

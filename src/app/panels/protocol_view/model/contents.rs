@@ -98,7 +98,7 @@ fn executor_picture(
     compares_modes: bool,
 ) -> Picture {
     // `references` has what the current text of a lesson refers to: nodes, a task, or Kafka's polling threads.
-    let (references, is_protocol_view) = (run.references().unwrap_or_default(), run.view_state.is_close);
+    let (references, is_protocol_view) = (run.references().unwrap_or_default(), run.view_state.is_protocol_view);
     let subject = if compares_modes {
         Subject::Designs
     } else if references.has_threads && !is_protocol_view {
@@ -122,7 +122,7 @@ impl Contents {
         widths: Widths,
     ) -> Self {
         let Some(session) = run.session else { return Self::default() };
-        let (is_playing, is_protocol_view) = (run.is_moving, run.view_state.is_close);
+        let (is_playing, is_protocol_view) = (run.is_moving, run.view_state.is_protocol_view);
         let has_rules = is_visible(Pane::Rules) || is_visible(Pane::AllRules);
         let has_executors = is_visible(Pane::Executor) || is_visible(Pane::Modes);
         // Replaying the last event is the costly part, and the table's highlights are not worth it during playback.
@@ -139,7 +139,7 @@ impl Contents {
                 (has_open_question || run.conceals_future() || run.lesson_player.unfinished_passage().is_some())
                     .then(|| session.detached());
             let event_count = run.protocol_view.event_count(widths.diagram_rem);
-            sequence(session_until_now.as_ref().unwrap_or(session), event_count, run.view_state.hidden)
+            sequence(session_until_now.as_ref().unwrap_or(session), event_count, run.view_state.hidden_traffic)
         };
         let sequence = is_visible(Pane::Sequence).then(|| Rc::new(build_sequence()));
         let next_event_limit = if is_playing { NEXT_ROWS_PLAYING } else { NEXT_ROWS_PAUSED };
@@ -208,7 +208,7 @@ pub fn run_table(
     space: LogSpace,
     has_votes: bool,
 ) -> NodeTable {
-    let (references, is_protocol_view) = (run.references().unwrap_or_default(), run.view_state.is_close);
+    let (references, is_protocol_view) = (run.references().unwrap_or_default(), run.view_state.is_protocol_view);
     let (selected_message, selected_offset) = match run.protocol_view.selected() {
         Some(Selected::Message(name)) => (Some(name), None),
         Some(Selected::Entry(offset) | Selected::EntryOn(_, offset)) => (None, Some(offset)),

@@ -97,7 +97,7 @@ pub fn view_parameters(run: RunContext<'_>) -> Vec<(&'static str, &'static str)>
         (run.view_state.tab == Tab::Events).then_some(("list", "history")),
         (run.protocol_view.spacing == Spacing::ByTime).then_some(("spacing", "time")),
     ];
-    let is_protocol_view = run.view_state.is_close;
+    let is_protocol_view = run.view_state.is_protocol_view;
     if is_protocol_view { parameters.into_iter().flatten().collect() } else { Vec::new() }
 }
 
@@ -119,7 +119,7 @@ pub fn selection_parameter(run: RunContext<'_>) -> Option<String> {
 pub fn restore_selection(view_state: &mut ViewState, session: &Session, text: &str) {
     match parse_selection(session, text.trim_end_matches(DETAILS_SUFFIX)) {
         Some(selected) if text.ends_with(DETAILS_SUFFIX) => view_state.toggle(Overlay::Details(selected)),
-        selected => view_state.update(ViewMsg::Choose(selected)),
+        selected => view_state.update(ViewMsg::Select(selected)),
     }
 }
 
@@ -132,8 +132,8 @@ pub fn restore_view(
     read_parameter: impl Fn(&str) -> Option<String>,
 ) {
     let has_value = |name: &str, value: &str| read_parameter(name).is_some_and(|actual_value| actual_value == value);
-    let was_protocol_view = view_state.is_close;
-    view_state.is_close =
+    let was_protocol_view = view_state.is_protocol_view;
+    view_state.is_protocol_view =
         has_value("view", "protocol") || was_protocol_view && !has_value("view", "simple") && !is_shared_run;
     view_state.tab = if has_value("list", "history") { Tab::Events } else { Tab::Next };
     protocol_view.pane =

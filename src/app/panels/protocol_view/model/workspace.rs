@@ -43,7 +43,7 @@ pub fn arrange_run(run: RunContext<'_>, screen_size_rem: (f64, f64)) -> Arrangem
     if run.view_state.is_setting_up() || run.view_state.overlay() == Overlay::Why {
         return Arrangement::Simple(None);
     }
-    let is_protocol_view = run.view_state.is_close;
+    let is_protocol_view = run.view_state.is_protocol_view;
     if !is_protocol_view {
         // A lesson chooses its own panel, or none.
         return Arrangement::Simple(run.references().map_or(Some(Pane::State), |references| references.pane));

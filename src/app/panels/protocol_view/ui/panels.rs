@@ -236,7 +236,7 @@ impl Panels<'_> {
     }
 
     fn edit_button(self) -> Html {
-        let is_protocol_view = self.run.view_state.is_close;
+        let is_protocol_view = self.run.view_state.is_protocol_view;
         html! {
             if is_protocol_view && self.run.is_sandbox() && !browser::is_embedded() {
                 <Button

@@ -8,7 +8,7 @@ use crate::app::common::ui::controls::{click_handler, scroll_into_view};
 use crate::app::common::view::counterexample::counterexample_link;
 use crate::app::common::view::wording::{language, rule_change_name};
 use crate::app::panels::rules::view::{AppliedRule, Rules, wording};
-use crate::app::stage::playback::model::player::TimeMsg;
+use crate::app::stage::playback::model::player::PlaybackMsg;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::saved_runs::model::current::RunsMsg;
 use crate::label;
@@ -81,8 +81,9 @@ fn rule_item(rule: &'static ProtocolRule, applied_rule: Option<&AppliedRule>, pr
     let is_disabled = rule.switch.is_some_and(|switch| rules.disabled.contains(&switch));
     let open_counterexample = rule.switch.map(|switch| {
         let family = rules.family;
-        on_effect
-            .reform(move |_: MouseEvent| Effect::Runs(RunsMsg::Given(counterexample_link(family, switch).to_owned())))
+        on_effect.reform(move |_: MouseEvent| {
+            Effect::Runs(RunsMsg::OpenText(counterexample_link(family, switch).to_owned()))
+        })
     });
     let variant = |&variant: &Variant| {
         let button_label = label!("rules-what-if", change = rule_change_name(variant.name()));
@@ -105,7 +106,7 @@ fn rule_item(rule: &'static ProtocolRule, applied_rule: Option<&AppliedRule>, pr
                 <p class="buttons small">
                     <Button
                         size={ButtonSize::Small}
-                        onclick={click_handler(Effect::Playback(TimeMsg::UntilRule(rule)), on_effect)}
+                        onclick={click_handler(Effect::Playback(PlaybackMsg::UntilRule(rule)), on_effect)}
                     >
                         { label!("rules-breakpoint") }
                     </Button>

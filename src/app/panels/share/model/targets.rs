@@ -165,7 +165,7 @@ impl Shareable<'_> {
         let is_answering =
             !is_start && (self.run.question_ending_ahead().is_some() || self.run.is_at_question_ending());
         // `asks` is the question that the user has typed. A run stores it as its only chapter.
-        let run = with_question(shared_run, &view_state.asks, is_answering);
+        let run = with_question(shared_run, &view_state.question_draft, is_answering);
         sharing.route = Route { fragment: run.to_link(), view: self.view_parameters.clone(), ..Route::default() };
         let [question] = run.chapters.as_slice() else { return };
         sharing.can_ask_live = self.run.lesson_player.course().is_none();

@@ -1,7 +1,7 @@
 //! Controls playback while the user exports a video. The browser records the page as it plays the chosen events, and
 //! the run then returns to where it was.
 
-use crate::app::stage::playback::model::player::TimeMsg;
+use crate::app::stage::playback::model::player::PlaybackMsg;
 use crate::app::stage::run::model::effect::Effect;
 use crate::session::Session;
 use crate::text::Notice;
@@ -20,8 +20,8 @@ impl Recording {
         let start_position = first_event.saturating_sub(1);
         session.seek(start_position);
         [
-            Effect::Playback(TimeMsg::GoToStep(start_position)),
-            Effect::Playback(TimeMsg::PlayTo(last_event)),
+            Effect::Playback(PlaybackMsg::GoToStep(start_position)),
+            Effect::Playback(PlaybackMsg::PlayTo(last_event)),
             Effect::Notify(Notice::Filming),
         ]
     }
@@ -29,6 +29,6 @@ impl Recording {
     /// Returns to the earlier position. If `notice` no longer says that a video is being recorded, the user has moved
     /// on, and the run stays where it is.
     pub fn finish(self, notice: Option<&Notice>) -> Option<Effect> {
-        (notice == Some(&Notice::Filming)).then_some(Effect::Playback(TimeMsg::GoToStep(self.return_position)))
+        (notice == Some(&Notice::Filming)).then_some(Effect::Playback(PlaybackMsg::GoToStep(self.return_position)))
     }
 }

@@ -423,7 +423,7 @@ pub fn panel(
             {walkthrough}
             {classroom_texts}
             {embed_code}
-            note={run.view_state.asks.text.clone()}
+            note={run.view_state.question_draft.text.clone()}
             title={session.base().title.clone()}
             now_us={session.playhead_us()}
             {on_open_editor}

@@ -14,7 +14,7 @@ impl ImportedLogs {
     /// The layout of the panels. The simple view has at most the table. The protocol view adds the diagram, in a
     /// workspace if the screen is large enough and the table is not the selected pane, and in a tab otherwise.
     pub(crate) fn arrangement(&self, context: RunContext<'_>, screen_size: (f64, f64)) -> Arrangement {
-        let is_protocol_view = context.view_state.is_close;
+        let is_protocol_view = context.view_state.is_protocol_view;
         if !is_protocol_view {
             Arrangement::Simple(self.has_logs().then_some(Pane::State))
         } else if fits_workspace(screen_size) && context.protocol_view.pane != Pane::State {
@@ -31,8 +31,8 @@ impl ImportedLogs {
         is_visible: &dyn Fn(Pane) -> bool,
         widths: Widths,
     ) -> Contents {
-        let Ok(replay) = &self.read else { return Contents::default() };
-        let is_protocol_view = context.view_state.is_close;
+        let Ok(replay) = &self.replay else { return Contents::default() };
+        let is_protocol_view = context.view_state.is_protocol_view;
         let first_entry = context.protocol_view.first_entry;
         let build_table = || log_table(replay, &self.state, is_protocol_view, first_entry, widths.table_space);
         // A log has about two lines for each event of a simulation.

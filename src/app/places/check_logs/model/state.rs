@@ -16,7 +16,7 @@ use crate::app::places::check_logs::view::verdict::{
     Proof, describe_print_mistakes, headline, recorder_notes, test_advice, test_message,
 };
 use crate::app::stage::node_table::view::variables::StateTable;
-use crate::app::stage::playback::model::player::TimeMsg;
+use crate::app::stage::playback::model::player::PlaybackMsg;
 use crate::app::stage::timeline::view::leader_timeline::{Axis, LeaderTimeline};
 use crate::label;
 use crate::scenario::InputError;
@@ -41,9 +41,9 @@ pub const EXAMPLE: &str = include_str!("example.log");
 
 /// A message for the import or the replay of logs.
 #[derive(Clone, Debug)]
-pub enum TraceMsg {
+pub enum CheckLogsMsg {
     /// Seeks to this position.
-    Go(usize),
+    Seek(usize),
     /// Reads the logs again with these patterns.
     Patterns(String),
     /// Searches the lines for this text.
@@ -75,7 +75,7 @@ pub enum TraceMsg {
 pub struct ImportedLogs {
     /// The imported text, kept to read it again with other patterns. `None` for files, which the browser keeps.
     text: Option<String>,
-    /// All sections. The events of the selected one are moved out, into the replay in `read`.
+    /// All sections. The events of the selected one are moved out, into `replay`.
     import: Import,
     /// The text of the lines that were kept for quoting and searching.
     excerpts: Excerpts,
@@ -89,14 +89,14 @@ pub struct ImportedLogs {
     /// Whether no line was understood without patterns.
     pub needs_patterns: bool,
     /// The search text.
-    pub wanted: String,
+    pub search_text: String,
     /// The replay of the selected section, or the reason why nothing could be read.
-    pub read: Result<Box<Replay>, ReadError>,
+    pub replay: Result<Box<Replay>, ReadError>,
     pub findings: Vec<Finding>,
     /// The proof of the first finding.
     proof: Option<Proof>,
     /// The timeline of leaders, and the labels of its axis.
-    pub reigns: Rc<LeaderTimeline>,
+    pub timeline: Rc<LeaderTimeline>,
     pub axis: Rc<Axis>,
     /// The nodes' variables at the replay's position.
     pub state: Rc<StateTable>,
@@ -105,7 +105,7 @@ pub struct ImportedLogs {
     /// Whether the report is shown instead of the replay.
     pub shows_report: bool,
     /// Whether the replay is playing.
-    is_going: bool,
+    is_playing: bool,
     /// How long playback has shown the current event.
     event_shown_ms: f64,
 }
@@ -127,16 +127,16 @@ impl ImportedLogs {
             section_index: 0,
             patterns: String::new(),
             needs_patterns: imported.import.is_err(),
-            wanted: String::new(),
-            read: Err(ReadError::Nothing),
+            search_text: String::new(),
+            replay: Err(ReadError::Nothing),
             findings: Vec::new(),
             proof: None,
-            reigns: Rc::default(),
+            timeline: Rc::default(),
             axis: Rc::default(),
             state: Rc::default(),
             first_row: 0,
             shows_report: true,
-            is_going: false,
+            is_playing: false,
             event_shown_ms: 0.0,
         };
         imported_logs.load(imported);
@@ -151,7 +151,7 @@ impl ImportedLogs {
         if excerpts.iter().next().is_some() {
             self.excerpts = excerpts;
         }
-        self.read = Err(import.as_ref().err().cloned().unwrap_or(ReadError::Nothing));
+        self.replay = Err(import.as_ref().err().cloned().unwrap_or(ReadError::Nothing));
         (self.import, self.verdicts) = (import.unwrap_or_default(), verdicts);
         self.select_section(main_section(&self.import.sections, &self.verdicts));
     }
@@ -162,7 +162,7 @@ impl ImportedLogs {
             return;
         }
         // Give the previous section its events back.
-        if let Ok(replay) = std::mem::replace(&mut self.read, Err(ReadError::Nothing)) {
+        if let Ok(replay) = std::mem::replace(&mut self.replay, Err(ReadError::Nothing)) {
             self.import.sections[self.section_index].trace = replay.trace;
         }
         let (selected_section, violations) =
@@ -171,18 +171,18 @@ impl ImportedLogs {
             Trace { events: std::mem::take(&mut selected_section.trace.events), ..selected_section.trace.clone() };
         let faults = violations.iter().map(|violation| violation.fault).collect();
         let mut replay = Replay::checked(trace, selected_section.calls.clone(), faults);
-        (self.section_index, self.first_row, self.reigns) = (section_index, 0, Rc::new(leadership_timeline(&replay)));
-        self.axis = Rc::new(axis(&replay, self.clock(), &self.reigns));
+        (self.section_index, self.first_row, self.timeline) = (section_index, 0, Rc::new(leadership_timeline(&replay)));
+        self.axis = Rc::new(axis(&replay, self.clock(), &self.timeline));
         let finding = |violation| Finding::from_violation(&self.import, &replay.trace, replay.calls(), violation);
         self.findings = violations.iter().take(FINDINGS_MAX).map(finding).collect();
         let first_violation = violations.first().zip(self.findings.first());
         self.proof = first_violation.map(|(violation, finding)| Proof::new(&mut replay, violation, finding));
-        self.read = Ok(Box::new(replay));
+        self.replay = Ok(Box::new(replay));
         self.go_to(0);
     }
 
     pub(crate) const fn show_report(&mut self) {
-        (self.shows_report, self.is_going) = (true, false);
+        (self.shows_report, self.is_playing) = (true, false);
     }
 
     pub(crate) fn reread_request(&self) -> LogRequest<'_> {
@@ -200,8 +200,8 @@ impl ImportedLogs {
 
     /// Whether the replay is playing.
     #[must_use]
-    pub const fn is_going(&self) -> bool {
-        self.is_going
+    pub const fn is_playing(&self) -> bool {
+        self.is_playing
     }
 
     /// The index of the selected section.
@@ -235,7 +235,7 @@ impl ImportedLogs {
 
     /// The verdict on the selected section, in a few words.
     pub(crate) fn headline(&self) -> Option<String> {
-        if self.is_test_output && self.read.is_err() {
+        if self.is_test_output && self.replay.is_err() {
             return Some(label!("trace-verdict-no-calls"));
         }
         Some(headline(self.import.sections.get(self.section_index)?, self.verdicts.get(self.section_index)?))
@@ -259,7 +259,7 @@ impl ImportedLogs {
 
     /// The violations in the last event of the replay.
     pub(crate) fn current_violations(&self) -> Vec<String> {
-        let Ok(replay) = &self.read else { return Vec::new() };
+        let Ok(replay) = &self.replay else { return Vec::new() };
         let violations = self.verdicts[self.section_index].violations.iter();
         violations
             .filter(|violation| violation.fault.event + 1 == replay.position())
@@ -268,7 +268,7 @@ impl ImportedLogs {
     }
 
     pub(crate) fn hints(&self) -> Vec<HintRow> {
-        let Ok(replay) = &self.read else { return Vec::new() };
+        let Ok(replay) = &self.replay else { return Vec::new() };
         HintRow::all(
             &self.import,
             &self.import.sections[self.section_index],
@@ -278,7 +278,7 @@ impl ImportedLogs {
     }
 
     pub(crate) fn node_endings(&self) -> Vec<NodeEnding> {
-        let Ok(replay) = &self.read else { return Vec::new() };
+        let Ok(replay) = &self.replay else { return Vec::new() };
         let (section, verdict) = (&self.import.sections[self.section_index], &self.verdicts[self.section_index]);
         node_endings(&self.import, section, &replay.trace, verdict, replay.elections.last())
     }
@@ -301,7 +301,7 @@ impl ImportedLogs {
     /// The current time of day, or the position if the log has no times.
     #[must_use]
     pub fn now(&self) -> String {
-        let Ok(replay) = &self.read else { return String::new() };
+        let Ok(replay) = &self.replay else { return String::new() };
         self.clock()
             .map_or_else(|| label!("trace-position", number = replay.position()), |clock| clock.time(replay.now_us()))
     }
@@ -309,7 +309,7 @@ impl ImportedLogs {
     /// The current page of the election table.
     #[must_use]
     pub fn rows(&self) -> Vec<ElectionRow> {
-        let Ok(replay) = &self.read else { return Vec::new() };
+        let Ok(replay) = &self.replay else { return Vec::new() };
         let elections = replay.elections.iter().skip(self.first_row).take(ROWS);
         elections.map(|election| ElectionRow::new(&self.import, &replay.trace, self.clock(), election)).collect()
     }
@@ -325,7 +325,7 @@ impl ImportedLogs {
     /// A sentence for each check that the log has too little information for.
     #[must_use]
     pub fn unchecked(&self) -> Vec<String> {
-        let Ok(replay) = &self.read else { return Vec::new() };
+        let Ok(replay) = &self.replay else { return Vec::new() };
         let unchecked =
             report::unchecked(&replay.trace, &self.verdicts[self.section_index].coverage, &replay.elections);
         unchecked.into_iter().map(|check| check.text).collect()
@@ -340,7 +340,7 @@ impl ImportedLogs {
     /// The first six lines that were not understood, for which the user can write patterns.
     #[must_use]
     pub fn sample(&self) -> String {
-        let lines: Vec<_> = match self.read {
+        let lines: Vec<_> = match self.replay {
             Ok(_) => self.import.unread.iter().filter_map(|unread| self.excerpts.get(unread.line)).take(6).collect(),
             Err(_) => self.excerpts.iter().map(|(_, text)| text).take(6).collect(),
         };
@@ -370,8 +370,8 @@ impl ImportedLogs {
     /// selected section, if it has one, and its line number.
     #[must_use]
     pub fn matches(&self) -> Vec<(Option<usize>, u32)> {
-        let (Ok(replay), false) = (&self.read, self.wanted.is_empty()) else { return Vec::new() };
-        let query = self.wanted.to_lowercase();
+        let (Ok(replay), false) = (&self.replay, self.search_text.is_empty()) else { return Vec::new() };
+        let query = self.search_text.to_lowercase();
         let lines =
             self.excerpts.iter().filter(|(_, text)| text.to_lowercase().contains(&query)).take(SEARCH_RESULTS_MAX);
         lines.map(|(line, _)| (replay.trace.events.iter().position(|event| event.line == line), line)).collect()
@@ -385,12 +385,12 @@ impl ImportedLogs {
 
     /// Whether the lines up to the current one show the log of any node.
     pub(crate) fn has_logs(&self) -> bool {
-        self.read.as_deref().is_ok_and(crate::app::places::check_logs::view::table::has_logs)
+        self.replay.as_deref().is_ok_and(crate::app::places::check_logs::view::table::has_logs)
     }
 
     /// Seeks the replay. It stops one event earlier first, so that the table can mark what the last event changed.
     fn go_to(&mut self, position: usize) {
-        let Ok(replay) = &mut self.read else { return };
+        let Ok(replay) = &mut self.replay else { return };
         replay.go_to(position.min(replay.trace.events.len()).saturating_sub(1));
         let previous_table = state_table(replay, &StateTable::default());
         replay.go_to(position);
@@ -398,38 +398,38 @@ impl ImportedLogs {
     }
 
     /// Applies a playback command to the replay.
-    pub fn move_time(&mut self, msg: TimeMsg) {
-        let Ok(replay) = &mut self.read else { return };
+    pub fn move_time(&mut self, msg: PlaybackMsg) {
+        let Ok(replay) = &mut self.replay else { return };
         self.shows_report = false;
         let (position, end) = (replay.position(), replay.trace.events.len());
         let target_position = match msg {
-            TimeMsg::PlayPause => {
-                (self.is_going, self.event_shown_ms) = (!self.is_going && position < end, 0.0);
+            PlaybackMsg::PlayPause => {
+                (self.is_playing, self.event_shown_ms) = (!self.is_playing && position < end, 0.0);
                 return;
             }
             // A step moves by a single event, or else to the nearest notable one, which the replay calls a moment.
-            TimeMsg::Step { is_event: true } => position + 1,
-            TimeMsg::Step { is_event: false } => replay.moment(/* is_next */ true),
-            TimeMsg::Back { is_event: true } => position.saturating_sub(1),
-            TimeMsg::Back { is_event: false } => replay.moment(/* is_next */ false),
-            TimeMsg::GoTo(at_us) => replay.at(at_us),
-            TimeMsg::GoToStep(step) => usize::try_from(step).unwrap_or(end),
-            TimeMsg::PlayTo(_)
-            | TimeMsg::Task
-            | TimeMsg::Until(_)
-            | TimeMsg::UntilRule(_)
-            | TimeMsg::Last(_)
-            | TimeMsg::WaitOn
-            | TimeMsg::Pace(_) => return,
+            PlaybackMsg::Step { is_event: true } => position + 1,
+            PlaybackMsg::Step { is_event: false } => replay.moment(/* is_next */ true),
+            PlaybackMsg::Back { is_event: true } => position.saturating_sub(1),
+            PlaybackMsg::Back { is_event: false } => replay.moment(/* is_next */ false),
+            PlaybackMsg::GoTo(at_us) => replay.at(at_us),
+            PlaybackMsg::GoToStep(step) => usize::try_from(step).unwrap_or(end),
+            PlaybackMsg::PlayTo(_)
+            | PlaybackMsg::Task
+            | PlaybackMsg::Until(_)
+            | PlaybackMsg::UntilRule(_)
+            | PlaybackMsg::Last(_)
+            | PlaybackMsg::KeepWaiting
+            | PlaybackMsg::Pace(_) => return,
         };
-        self.is_going = false;
+        self.is_playing = false;
         self.go_to(target_position);
     }
 
     /// Advances playback by `elapsed_ms` of real time. Returns true if the replay moved to the next event.
     pub fn tick(&mut self, elapsed_ms: f64) -> bool {
-        let Ok(replay) = &mut self.read else { return false };
-        if !self.is_going {
+        let Ok(replay) = &mut self.replay else { return false };
+        if !self.is_playing {
             return false;
         }
         self.event_shown_ms += elapsed_ms;
@@ -438,7 +438,7 @@ impl ImportedLogs {
             return false;
         }
         self.event_shown_ms = 0.0;
-        self.is_going = position + 1 < replay.trace.events.len();
+        self.is_playing = position + 1 < replay.trace.events.len();
         self.go_to(position + 1);
         true
     }
@@ -449,6 +449,6 @@ impl ImportedLogs {
     /// # Errors
     /// [`InputError`] if that state is not a valid cluster.
     pub fn take_over(&self) -> Result<Option<Session>, InputError> {
-        self.read.as_deref().ok().map(simulate).transpose()
+        self.replay.as_deref().ok().map(simulate).transpose()
     }
 }

@@ -1,8 +1,8 @@
 //! Applies the user's actions on the *Check logs* screen to the imported logs, and words the errors of an import.
 
-use super::state::{ImportedLogs, TraceMsg};
+use super::state::{CheckLogsMsg, ImportedLogs};
 use crate::app::common::model::environment::PageEnvironment;
-use crate::app::stage::playback::model::player::TimeMsg;
+use crate::app::stage::playback::model::player::PlaybackMsg;
 use crate::label;
 use crate::raft::REPLICAS_MAX;
 use crate::trace::{FileProblem, Limit, ReadError};
@@ -38,26 +38,26 @@ pub fn fatal_error_message(error: &ReadError) -> Option<String> {
 
 impl ImportedLogs {
     /// Applies a message. Those that open or close the logs are ignored here, because the shell handles them.
-    pub(crate) fn update(&mut self, msg: TraceMsg, environment: &mut dyn PageEnvironment) {
+    pub(crate) fn update(&mut self, msg: CheckLogsMsg, environment: &mut dyn PageEnvironment) {
         match msg {
-            TraceMsg::Reread(imported) => self.load(*imported),
-            TraceMsg::Patterns(patterns) => {
+            CheckLogsMsg::Reread(imported) => self.load(*imported),
+            CheckLogsMsg::Patterns(patterns) => {
                 self.patterns = patterns;
                 if let Some(imported) = environment.import_logs(self.reread_request()) {
                     self.load(imported);
                 }
             }
-            TraceMsg::Go(position) => self.move_time(TimeMsg::GoToStep(position as u64)),
-            TraceMsg::Report => self.show_report(),
-            TraceMsg::Section(section) => self.select_section(section),
-            TraceMsg::FirstRow(row) => self.first_row = row,
-            TraceMsg::Find(text) => self.wanted = text,
-            TraceMsg::Progress(_)
-            | TraceMsg::Cancel
-            | TraceMsg::Failed
-            | TraceMsg::Imported(_)
-            | TraceMsg::TakeOver
-            | TraceMsg::Close => {}
+            CheckLogsMsg::Seek(position) => self.move_time(PlaybackMsg::GoToStep(position as u64)),
+            CheckLogsMsg::Report => self.show_report(),
+            CheckLogsMsg::Section(section) => self.select_section(section),
+            CheckLogsMsg::FirstRow(row) => self.first_row = row,
+            CheckLogsMsg::Find(text) => self.search_text = text,
+            CheckLogsMsg::Progress(_)
+            | CheckLogsMsg::Cancel
+            | CheckLogsMsg::Failed
+            | CheckLogsMsg::Imported(_)
+            | CheckLogsMsg::TakeOver
+            | CheckLogsMsg::Close => {}
         }
     }
 }

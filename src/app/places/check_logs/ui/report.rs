@@ -6,7 +6,7 @@ use crate::app::common::ui::bridge::Bridge;
 use crate::app::common::ui::button::{Button, ButtonKind};
 use crate::app::common::ui::controls::{click_handler, search_field};
 use crate::app::common::ui::number_field::input_value;
-use crate::app::places::check_logs::model::state::{ImportedLogs, ROWS, SEARCH_RESULTS_MAX, TraceMsg};
+use crate::app::places::check_logs::model::state::{CheckLogsMsg, ImportedLogs, ROWS, SEARCH_RESULTS_MAX};
 use crate::app::places::check_logs::view::ending::{LastEvent, NodeEnding};
 use crate::app::places::check_logs::view::report::{ElectionRow, columns};
 use crate::label;
@@ -20,7 +20,7 @@ pub fn progress_bar(percent: u8, send: &TraceCallback) -> Html {
         <section class="log-progress" aria-label={label!("trace-reading")}>
             <span data-announce="true">{ label!("trace-reading") }</span>
             <progress max="100" value={percent.to_string()} aria-label={label!("trace-reading")} />
-            <Button onclick={click_handler(TraceMsg::Cancel, send)}>{ label!("trace-cancel") }</Button>
+            <Button onclick={click_handler(CheckLogsMsg::Cancel, send)}>{ label!("trace-cancel") }</Button>
         </section>
     }
 }
@@ -29,7 +29,7 @@ pub fn progress_bar(percent: u8, send: &TraceCallback) -> Html {
 fn section_menu(imported_logs: &ImportedLogs, send: &TraceCallback) -> Html {
     let (sections, is_complete) = imported_logs.sections();
     let on_select = send.reform(|event: Event| {
-        TraceMsg::Section(event.target_unchecked_into::<HtmlSelectElement>().value().parse().unwrap_or(0))
+        CheckLogsMsg::Section(event.target_unchecked_into::<HtmlSelectElement>().value().parse().unwrap_or(0))
     });
     let option = |(index, title): &(usize, String)| {
         html! {
@@ -66,7 +66,7 @@ fn election_table(imported_logs: &ImportedLogs, replay: &Replay, send: &TraceCal
         let button_label = label!("trace-show-election", row = format!("{}, {}", row.cells[..3].join(", "), row.at));
         // The button's click bubbles to the row.
         html! {
-            <tr onclick={send.reform(move |_| TraceMsg::Go(row.at.event + 1))}>
+            <tr onclick={send.reform(move |_| CheckLogsMsg::Seek(row.at.event + 1))}>
                 { for row.cells.iter().map(|cell| html! { <td>{ cell.clone() }</td> }) }
                 <td>
                     <Button kind={ButtonKind::Text} onclick={Callback::noop()} label={button_label}>
@@ -88,14 +88,14 @@ fn election_table(imported_logs: &ImportedLogs, replay: &Replay, send: &TraceCal
             </table>
             if election_count > ROWS {
                 <p class="do">
-                    <Button onclick={click_handler(TraceMsg::FirstRow(first_row.saturating_sub(ROWS)), send)}>
+                    <Button onclick={click_handler(CheckLogsMsg::FirstRow(first_row.saturating_sub(ROWS)), send)}>
                         { label!("trace-earlier") }
                     </Button>
                     <span data-announce="true">
                         { label!("trace-rows", first = first_row + 1, last = end_row, count = election_count) }
                     </span>
                     <Button
-                        onclick={click_handler(TraceMsg::FirstRow((first_row + ROWS).min(election_count - ROWS)), send)}
+                        onclick={click_handler(CheckLogsMsg::FirstRow((first_row + ROWS).min(election_count - ROWS)), send)}
                     >
                         { label!("trace-later") }
                     </Button>
@@ -114,7 +114,7 @@ fn node_endings(imported_logs: &ImportedLogs, send: &TraceCallback) -> Html {
                 { event.text.clone() }
                 if let Some(citation) = &event.at {
                     { " " }
-                    <Button kind={ButtonKind::Text} onclick={click_handler(TraceMsg::Go(citation.event + 1), send)}>
+                    <Button kind={ButtonKind::Text} onclick={click_handler(CheckLogsMsg::Seek(citation.event + 1), send)}>
                         { citation.to_string() }
                     </Button>
                 }
@@ -148,10 +148,10 @@ fn titled_list(heading: String, items: Vec<String>) -> Html {
 
 /// The search field, whose text is `imported_logs.wanted`, and the lines that match it.
 fn search_section(imported_logs: &ImportedLogs, send: &TraceCallback) -> Html {
-    let on_search = send.reform(|event| TraceMsg::Find(input_value(&event)));
+    let on_search = send.reform(|event| CheckLogsMsg::Find(input_value(&event)));
     let matches = imported_logs.matches();
     let status = match matches.len() {
-        0 if !imported_logs.wanted.is_empty() => label!("trace-no-match"),
+        0 if !imported_logs.search_text.is_empty() => label!("trace-no-match"),
         SEARCH_RESULTS_MAX => label!("trace-more-matches", count = SEARCH_RESULTS_MAX),
         _ => String::new(),
     };
@@ -159,7 +159,7 @@ fn search_section(imported_logs: &ImportedLogs, send: &TraceCallback) -> Html {
         matches.into_iter().map(|(event, line_number)| quoted_line(imported_logs, line_number, event, send));
     html! {
         <>
-            { search_field(label!("trace-search"), imported_logs.wanted.clone(), on_search) }
+            { search_field(label!("trace-search"), imported_logs.search_text.clone(), on_search) }
             if let Some(line_number) = imported_logs.first_omitted_line() {
                 <p class="note">{ label!("trace-partial-search", line = imported_logs.place(line_number)) }</p>
             }
@@ -175,10 +175,11 @@ fn search_section(imported_logs: &ImportedLogs, send: &TraceCallback) -> Html {
 
 /// The editor in which the user describes an unknown log format, below a sample of the lines that were not understood.
 fn pattern_editor(imported_logs: &ImportedLogs, send: &TraceCallback) -> Html {
-    let on_edit = send
-        .reform(|event: InputEvent| TraceMsg::Patterns(event.target_unchecked_into::<HtmlTextAreaElement>().value()));
+    let on_edit = send.reform(|event: InputEvent| {
+        CheckLogsMsg::Patterns(event.target_unchecked_into::<HtmlTextAreaElement>().value())
+    });
     let error =
-        imported_logs.read.as_ref().err().filter(|error| **error != ReadError::Nothing).map(ToString::to_string);
+        imported_logs.replay.as_ref().err().filter(|error| **error != ReadError::Nothing).map(ToString::to_string);
     html! {
         <div class="field">
             <pre>{ imported_logs.sample() }</pre>
@@ -192,9 +193,9 @@ fn pattern_editor(imported_logs: &ImportedLogs, send: &TraceCallback) -> Html {
     }
 }
 
-/// The whole report. `imported_logs.read` is the result of reading the logs: their replay, or an error.
+/// The whole report.
 pub fn report(imported_logs: &ImportedLogs, notice: Html, send: &TraceCallback) -> Html {
-    let replay = imported_logs.read.as_deref().ok();
+    let replay = imported_logs.replay.as_deref().ok();
     let headline = imported_logs.headline().unwrap_or_else(|| label!("trace-unknown-format"));
     html! {
         <section aria-label={label!("trace-title")}>
@@ -220,7 +221,7 @@ pub fn report(imported_logs: &ImportedLogs, notice: Html, send: &TraceCallback) 
                     <p class="do">
                         <Button
                             kind={ButtonKind::primary_if(imported_logs.proof().is_none())}
-                            onclick={click_handler(TraceMsg::Go(0), send)}
+                            onclick={click_handler(CheckLogsMsg::Seek(0), send)}
                         >
                             { label!("trace-replay") }
                         </Button>

@@ -3,7 +3,7 @@
 
 use crate::app::common::ui::button::{Button, ButtonKind};
 use crate::app::common::ui::controls::click_handler;
-use crate::app::places::check_logs::model::state::{ImportedLogs, TraceMsg};
+use crate::app::places::check_logs::model::state::{CheckLogsMsg, ImportedLogs};
 use crate::app::places::check_logs::view::replay::plain;
 use crate::app::stage::narration::view::summary::Narration;
 use crate::label;
@@ -15,7 +15,7 @@ pub fn replay_sidebar(
     replay: &Replay,
     narration: &Narration,
     notice: Html,
-    send: &Callback<TraceMsg>,
+    send: &Callback<CheckLogsMsg>,
 ) -> Html {
     let violations =
         imported_logs.current_violations().into_iter().map(|text| html! { <p class="says violation">{ text }</p> });
@@ -30,10 +30,10 @@ pub fn replay_sidebar(
             <p class="says">{ event_description }</p>
             <div>{ for violations }</div>
             <p class="do">
-                <Button kind={ButtonKind::Primary} onclick={click_handler(TraceMsg::TakeOver, send)}>
+                <Button kind={ButtonKind::Primary} onclick={click_handler(CheckLogsMsg::TakeOver, send)}>
                     { label!("trace-simulate") }
                 </Button>
-                <Button onclick={click_handler(TraceMsg::Report, send)}>{ label!("trace-report") }</Button>
+                <Button onclick={click_handler(CheckLogsMsg::Report, send)}>{ label!("trace-report") }</Button>
             </p>
             // The file and line number of the current event, and the text of that line.
             if let Some(event) = replay.last() {

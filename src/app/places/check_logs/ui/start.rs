@@ -12,7 +12,7 @@ use yew::prelude::*;
 
 pub fn screen(on_effect: &Callback<Effect>) -> Html {
     // The example is opened like a text that the user has pasted.
-    let open_example = on_effect.reform(|_| Effect::Runs(RunsMsg::Given(EXAMPLE.into())));
+    let open_example = on_effect.reform(|_| Effect::Runs(RunsMsg::OpenText(EXAMPLE.into())));
     let format_descriptions = [label!("trace-kind-systems"), label!("trace-kind-own"), label!("trace-kind-files")];
     html! {
         <div class="halves">

@@ -6,7 +6,7 @@ use crate::app::common::ui::address;
 use crate::app::common::ui::button::{Button, ButtonKind};
 use crate::app::common::ui::controls::click_handler;
 use crate::app::common::view::wording;
-use crate::app::places::check_logs::model::state::{FINDINGS_MAX, ImportedLogs, TraceMsg};
+use crate::app::places::check_logs::model::state::{CheckLogsMsg, FINDINGS_MAX, ImportedLogs};
 use crate::app::places::check_logs::view::citation::Citation;
 use crate::app::places::check_logs::view::findings::{Compared, Finding};
 use crate::app::places::check_logs::view::hints::HintRow;
@@ -74,7 +74,7 @@ fn proof_diagram(proof: &Proof, finding: &Finding, send: &TraceCallback) -> Html
         };
         html! {
             <li class={classes!(side, (*citation == finding.at).then_some("alarm"))}>
-                <Button kind={ButtonKind::Text} onclick={click_handler(TraceMsg::Go(step.event_index + 1), send)}>
+                <Button kind={ButtonKind::Text} onclick={click_handler(CheckLogsMsg::Seek(step.event_index + 1), send)}>
                     { citation.to_string() }
                 </Button>
                 <div>
@@ -145,7 +145,7 @@ fn first_violation(
                         </Button>
                     }
                     <Button
-                        onclick={click_handler(TraceMsg::Go(finding.at.event + 1), send)}
+                        onclick={click_handler(CheckLogsMsg::Seek(finding.at.event + 1), send)}
                     >
                         { label!("trace-replay-violation") }
                     </Button>

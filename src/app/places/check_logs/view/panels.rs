@@ -188,6 +188,6 @@ pub fn axis(replay: &Replay, clock: Option<Clock>, timeline: &LeaderTimeline) ->
         Some(((end_us - length_us, end_us), [label!("trace-outage", duration = text.as_str()), text]))
     });
     let tick_times_us =
-        (0..).map(|tick_index| tick_index * timeline.every_us).take_while(|&us| us <= timeline.until_us);
+        (0..).map(|tick_index| tick_index * timeline.tick_interval_us).take_while(|&us| us <= timeline.until_us);
     Axis { ticks: tick_times_us.filter_map(tick_label).collect(), outages: outages.collect() }
 }

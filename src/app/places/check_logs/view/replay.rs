@@ -2,8 +2,7 @@
 //! the timeline of leaders from what the lines show.
 //!
 //! In a [`Replay`], `minds()` are the inferred states of the nodes, `turns` their role changes, and `faults` the
-//! violations found. In the view, `says` is a visible label, `reigns` are the leaders' periods, `is_no` marks a
-//! rejection, and `broken` refers to a violation.
+//! violations found.
 
 use super::names::full_name;
 use crate::app::common::view::rpc::Rpc;
@@ -133,14 +132,14 @@ pub fn scene(replay: &Replay) -> Scene {
             hint: String::new(),
             // A node whose role is unknown is drawn as unattached.
             role: role.or(is_unknown.then_some(RoleKind::Unattached)),
-            word: status,
+            state_word: status,
             is_observer,
             is_paused: false,
-            is_broken: has_violation(id),
+            is_in_violation: has_violation(id),
             term,
             term_word: terminology.epoch,
             // A log does not show the election timer, so the node has no timer ring.
-            fuse: None,
+            timer: None,
             // The votes that it has, including its own even if that was not logged, and the majority that it needs.
             votes: has_votes.then(|| {
                 (inferred_node.granted.len() + u32::from(!inferred_node.granted.contains(id)), voters.len() / 2 + 1)
@@ -162,7 +161,7 @@ pub fn scene(replay: &Replay) -> Scene {
         links: Vec::new(),
         lists: Vec::new(),
         client: None,
-        altered: String::new(),
+        changed_rules_notice: String::new(),
     }
 }
 
@@ -222,18 +221,18 @@ fn flight(replay: &Replay, in_flight: &MessageInFlight) -> Flight {
         from: message.from,
         to: message.to,
         number: u32::try_from(in_flight.sent).unwrap_or(u32::MAX),
-        manner: style,
-        says: outcome.map_or_else(|| title.clone(), |outcome| format!("{title}\n{outcome}")),
+        style: style,
+        text: outcome.map_or_else(|| title.clone(), |outcome| format!("{title}\n{outcome}")),
         label: describe(&replay.trace, message),
-        is_touched: false,
+        is_altered: false,
         entries: entry_terms,
         term,
         flight_us: (sent_us, arrives_us),
-        is_no: message.ok == Some(false),
+        is_rejection: message.ok == Some(false),
         // A message that never arrives is lost, but the log does not say how far it got.
         lost: in_flight.arrives.is_none().then_some(None),
         held: None,
-        is_quiet: message.kind == Kind::Heartbeat,
+        is_routine: message.kind == Kind::Heartbeat,
         kind: if matches!(message.kind, Kind::Vote | Kind::PreVote) { Traffic::Votes } else { Traffic::Entries }
             as usize,
     }
@@ -274,7 +273,7 @@ pub fn leadership_timeline(replay: &Replay) -> LeaderTimeline {
     let tick_interval_us = log_end_us.div_ceil(SCALE_PARTS).max(1).next_multiple_of(1_000_000);
     let mut timeline = LeaderTimeline {
         known_us: log_end_us,
-        every_us: tick_interval_us,
+        tick_interval_us: tick_interval_us,
         until_us: tick_interval_us * SCALE_PARTS,
         ..LeaderTimeline::default()
     };
@@ -284,7 +283,7 @@ pub fn leadership_timeline(replay: &Replay) -> LeaderTimeline {
         // A leadership ends where the log loses track of it, or else with the cause of the next election.
         let next_election_start = replay.elections.get(index + 1).map(|next| next.cause_event.unwrap_or(next.event));
         let end_us = election.unknown_from.or(next_election_start).map_or(log_end_us, time_us);
-        match timeline.reigns.last_mut() {
+        match timeline.periods.last_mut() {
             // If this leadership and the previous one together are too short to draw apart, extend the previous one.
             Some(previous_period) if end_us.saturating_sub(previous_period.span_us.0) < 2 * resolution_us => {
                 previous_period.span_us.1 = end_us;
@@ -292,12 +291,12 @@ pub fn leadership_timeline(replay: &Replay) -> LeaderTimeline {
             _ => {
                 let labels = match election.term {
                     Some(term) => {
-                        language().reign(words(replay), node, term).map(|labels| plain(&replay.trace, &labels))
+                        language().period(words(replay), node, term).map(|labels| plain(&replay.trace, &labels))
                     }
                     None => std::array::from_fn(|_| node_name(&replay.trace, node)),
                 };
                 let span_us = (time_us(election.event), end_us);
-                timeline.reigns.push(LeaderPeriod { node, says: labels, term, span_us, row: 0 });
+                timeline.periods.push(LeaderPeriod { node, texts: labels, term, span_us, row: 0 });
             }
         }
     }
@@ -306,6 +305,6 @@ pub fn leadership_timeline(replay: &Replay) -> LeaderTimeline {
         .map(|transition| Campaign { at_us: time_us(transition.event), term: transition.term, row: 0 })
         .collect();
     timeline.campaigns.dedup_by_key(|campaign| campaign.at_us / resolution_us);
-    timeline.broken_us = replay.faults.first().map(|fault| time_us(fault.event));
+    timeline.violation_us = replay.faults.first().map(|fault| time_us(fault.event));
     timeline
 }

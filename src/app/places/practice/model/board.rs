@@ -62,7 +62,7 @@ impl Board {
             (None, _) => Self::of_delivery(attempt).expect("the next event of a decision is a delivery"),
         };
         // The notice of a disabled rule would cover a node.
-        board.picture.scene.altered.clear();
+        board.picture.scene.changed_rules_notice.clear();
         board.link.take_if(|_| attempt.complete_answer().is_none());
         board
     }
@@ -93,15 +93,14 @@ impl Board {
             session.sim().ids().filter(|id| winners.contains(&(u64::from(id.0) + 1))).collect();
         let to_scene_node = |id: ReplicaId| {
             let node_with_label = |label_id| blank_node(&session, id, label!(label_id, node = id.0 + 1));
-            // A node's `word` is the label of its state, such as "crashed".
             match session.sim().replica(id) {
                 None => Node {
                     role: None,
-                    word: local_node(&session, id, true).word,
+                    state_word: local_node(&session, id, true).state_word,
                     ..node_with_label("practice-node-down")
                 },
                 Some(_) if selected_winners.contains(id) => {
-                    Node { word: "✓", ..node_with_label("practice-node-selected") }
+                    Node { state_word: "✓", ..node_with_label("practice-node-selected") }
                 }
                 Some(_) => node_with_label("practice-node"),
             }

@@ -2,7 +2,7 @@
 //! at a time. A problem can have several such [demonstrations](Problem::demonstrations): for example, one for each
 //! candidate of an election.
 
-use crate::app::stage::playback::model::player::{PlaybackState, TimeMsg};
+use crate::app::stage::playback::model::player::{PlaybackMsg, PlaybackState};
 use crate::practice::Problem;
 use crate::session::Session;
 use std::ops::Range;
@@ -10,7 +10,7 @@ use std::ops::Range;
 #[derive(Clone, Copy, Debug)]
 pub enum ReplayMsg {
     /// The student has pressed a playback button, such as play or step.
-    Playback(TimeMsg),
+    Playback(PlaybackMsg),
     /// It is time for the next change.
     Tick,
 }
@@ -48,14 +48,14 @@ impl Replay {
     pub fn update(&mut self, msg: ReplayMsg, problem: &Problem) {
         let Range { start, end } = self.positions;
         let (time_msg, keeps_playing) = match msg {
-            ReplayMsg::Playback(TimeMsg::PlayPause) => {
+            ReplayMsg::Playback(PlaybackMsg::PlayPause) => {
                 self.position = if self.position == end { start } else { self.position };
                 self.is_playing = !self.is_playing;
                 return;
             }
             ReplayMsg::Playback(time_msg) => (time_msg, false),
             // A tick advances to the next visible change, rather than by a single event.
-            ReplayMsg::Tick => (TimeMsg::Step { is_event: false }, self.is_playing),
+            ReplayMsg::Tick => (PlaybackMsg::Step { is_event: false }, self.is_playing),
         };
         let mut session = self.session(problem);
         PlaybackState::default().update(time_msg, &mut session);

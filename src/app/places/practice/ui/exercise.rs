@@ -42,7 +42,7 @@ fn log_table(LogTable { table, actions }: LogTable, caption: Option<String>, sen
         (0..).map(ReplicaId).zip(&actions).filter_map(|(row_id, action)| action.and(Some(row_id))).collect();
     let send = send.clone();
     let on_effect = Callback::from(move |effect| {
-        if let Effect::View(ViewMsg::Choose(Some(Selected::EntryOn(row_id, offset)))) = effect
+        if let Effect::View(ViewMsg::Select(Some(Selected::EntryOn(row_id, offset)))) = effect
             && let Some(Some(action)) = actions.get(row_id.index())
         {
             send.emit(AnswerMsg::Edit(action(offset)));

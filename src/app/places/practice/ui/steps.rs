@@ -7,7 +7,7 @@ use crate::app::common::ui::controls::click_handler;
 use crate::app::places::practice::model::prompt::short_name;
 use crate::app::places::practice::model::replay::{Replay, ReplayMsg};
 use crate::app::places::practice::model::{AnswerMsg, Attempt};
-use crate::app::stage::playback::model::player::TimeMsg;
+use crate::app::stage::playback::model::player::PlaybackMsg;
 use crate::app::stage::playback::ui::transport::Transport;
 use crate::label;
 use crate::practice::{Candidacy, Question};
@@ -37,7 +37,7 @@ fn Player(PlayerProps { is_playing, frames, send }: &PlayerProps) -> Html {
     let starts_playing = *is_playing;
     use_effect_with((), move |()| {
         if starts_playing && prefers_reduced_motion() {
-            on_pause.emit(ReplayMsg::Playback(TimeMsg::PlayPause));
+            on_pause.emit(ReplayMsg::Playback(PlaybackMsg::PlayPause));
         }
     });
     html! { <Transport is_playing={*is_playing} frame_progress={*frames} send={send.reform(ReplayMsg::Playback)} /> }

@@ -34,7 +34,7 @@ fn simplified_scene(session: &Session) -> Scene {
     // The label of an acknowledgement would cover the stored values. So of the responses in flight, only votes and
     // replies to the client are kept.
     scene.flights.retain(|flight| {
-        flight.manner != MessageStyle::Response
+        flight.style != MessageStyle::Response
             || flight.kind == Traffic::Votes as usize
             || client_number(flight.to).is_some()
     });
@@ -113,7 +113,7 @@ impl Demo {
         let action = if sim.replica(node).is_some() {
             ClusterAction::Crash(node)
         } else {
-            ClusterAction::Start { node, is_wiped: false }
+            ClusterAction::Restart { node, is_wiped: false }
         };
         perform(&mut self.session, action);
         (self.scene, self.has_acted) = (simplified_scene(&self.session), true);

@@ -21,22 +21,22 @@ pub const SEARCH_CONDITIONS: [Option<Condition>; 5] = [
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct SearchOptions {
     /// The condition to search for, as an index into [`SEARCH_CONDITIONS`].
-    pub aim: usize,
+    pub condition_index: usize,
     /// The name of the rule to disable or change during the search, such as `one_vote`.
-    pub off: Option<&'static str>,
+    pub rule_change: Option<&'static str>,
     /// Whether to search the current cluster instead of random ones.
-    pub is_here: bool,
+    pub uses_current_cluster: bool,
 }
 
 /// A message for the search. Each `f64` is the real time in milliseconds.
 #[derive(Clone, Debug)]
-pub enum HuntMsg {
+pub enum FindViolationMsg {
     /// Changes the options.
-    Wish(SearchOptions),
+    SetOptions(SearchOptions),
     /// Starts searching with this seed.
-    Go(u64, f64),
+    Start(u64, f64),
     /// Shrinks the current run.
-    Small,
+    Shrink,
     Stop,
 }
 
@@ -45,61 +45,61 @@ pub enum HuntMsg {
 pub enum Progress {
     /// Idle.
     #[default]
-    Rests,
-    /// Searching, at `a_second` events per second.
-    Looks { events: u64, runs: u64, a_second: f64 },
+    Idle,
+    /// Searching, at `events_per_second` events per second.
+    Searching { events: u64, runs: u64, events_per_second: f64 },
     /// Shrinking a run.
-    Shrinks,
+    Shrinking,
     /// The worker crashed.
-    Broke,
+    Crashed,
 }
 
 /// The state of *Find a violation*.
 #[derive(Clone, Debug, Default)]
 pub struct ViolationSearch {
     /// The options that the user has selected.
-    pub wish: SearchOptions,
+    pub options: SearchOptions,
     pub progress: Progress,
     /// The smallest run found so far.
-    pub catch: Option<Counterexample>,
+    pub counterexample: Option<Counterexample>,
     started_ms: f64,
 }
 
 impl ViolationSearch {
     /// Whether the worker is searching or shrinking.
     #[must_use]
-    pub const fn is_going(&self) -> bool {
-        matches!(self.progress, Progress::Looks { .. } | Progress::Shrinks)
+    pub const fn is_running(&self) -> bool {
+        matches!(self.progress, Progress::Searching { .. } | Progress::Shrinking)
     }
 
     /// Handles a message, and returns the JSON task to send to the worker, if any. An empty task stops the worker.
-    pub(crate) fn handle(&mut self, msg: HuntMsg, run: &Run) -> Option<String> {
+    pub(crate) fn handle(&mut self, msg: FindViolationMsg, run: &Run) -> Option<String> {
         let job = match msg {
-            HuntMsg::Wish(options) => {
-                self.wish = options;
+            FindViolationMsg::SetOptions(options) => {
+                self.options = options;
                 return None;
             }
-            HuntMsg::Go(seed, now_ms) => {
+            FindViolationMsg::Start(seed, now_ms) => {
                 self.started_ms = now_ms;
-                self.progress = Progress::Looks { events: 0, runs: 0, a_second: 0.0 };
-                let SearchOptions { aim: condition_index, off: rule_change, is_here } = self.wish;
+                self.progress = Progress::Searching { events: 0, runs: 0, events_per_second: 0.0 };
+                let SearchOptions { condition_index, rule_change, uses_current_cluster: is_here } = self.options;
                 let condition = SEARCH_CONDITIONS.get(condition_index).copied().flatten();
                 Job::Search { condition, off: rule_change.map(str::to_owned), is_here, seed }
             }
-            HuntMsg::Small => {
-                self.progress = Progress::Shrinks;
+            FindViolationMsg::Shrink => {
+                self.progress = Progress::Shrinking;
                 Job::Shrink
             }
-            HuntMsg::Stop => return self.stop().then(String::new),
+            FindViolationMsg::Stop => return self.stop().then(String::new),
         };
-        self.catch = None;
+        self.counterexample = None;
         Some(Task::new(run, job).to_json())
     }
 
     /// Marks the search as stopped, and keeps its result. Returns whether it was running.
     pub fn stop(&mut self) -> bool {
-        let was_running = self.is_going();
-        self.progress = Progress::Rests;
+        let was_running = self.is_running();
+        self.progress = Progress::Idle;
         was_running
     }
 
@@ -108,16 +108,16 @@ impl ViolationSearch {
         match report {
             Some(Report::Searching { events, runs }) => {
                 let events_per_second = events as f64 * 1_000.0 / (now_ms - self.started_ms).max(1.0);
-                self.progress = Progress::Looks { events, runs, a_second: events_per_second };
+                self.progress = Progress::Searching { events, runs, events_per_second };
             }
             Some(Report::Shrinking(counterexample)) => {
-                (self.progress, self.catch) = (Progress::Shrinks, Some(counterexample));
+                (self.progress, self.counterexample) = (Progress::Shrinking, Some(counterexample));
             }
             Some(Report::Shrunk(counterexample)) => {
-                (self.progress, self.catch) = (Progress::Rests, Some(counterexample));
+                (self.progress, self.counterexample) = (Progress::Idle, Some(counterexample));
             }
-            Some(Report::NothingToShrink) => self.progress = Progress::Rests,
-            None if self.is_going() => self.progress = Progress::Broke,
+            Some(Report::NothingToShrink) => self.progress = Progress::Idle,
+            None if self.is_running() => self.progress = Progress::Crashed,
             _ => {}
         }
     }

@@ -27,7 +27,7 @@ fn a_prediction_ends_with_a_counterexample_or_with_the_amount_searched() {
         let report = last_report(variant);
         assert!(
             matches!(&report, Some(worker::Report::Shrunk(counterexample))
-                if counterexample.says.starts_with(property)),
+                if counterexample.description.starts_with(property)),
             "{report:?}"
         );
     }

@@ -132,7 +132,7 @@ impl WhatIf {
             WhatIfMsg::OpenTrial { setting_index: setting, trial_number } => {
                 if let Some((experiment, _)) = self.results.as_deref() {
                     let trial_link = experiment.study.trial_run(setting, trial_number)?.to_link();
-                    return Ok(Some(Effect::Runs(RunsMsg::Given(trial_link))));
+                    return Ok(Some(Effect::Runs(RunsMsg::OpenText(trial_link))));
                 }
             }
             WhatIfMsg::OpenDesign(design_json) => {

@@ -7,7 +7,7 @@ use crate::app::common::ui::button::{Button, ButtonKind};
 use crate::app::common::ui::controls::click_handler;
 use crate::app::common::view::wording::{language, rule_change_name};
 use crate::app::panels::why::ui::Causes;
-use crate::app::places::what_if::model::find_violation::{HuntMsg, Progress, SearchOptions, ViolationSearch};
+use crate::app::places::what_if::model::find_violation::{FindViolationMsg, Progress, SearchOptions, ViolationSearch};
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::ui::PanelContext;
 use crate::app::stage::saved_runs::model::current::RunsMsg;
@@ -34,7 +34,7 @@ fn select_field(label: String, options: &[String], selected: usize, is_disabled:
 /// The run that was found, and the chain of events that produces its result. `is_done` means that it is no longer
 /// being shrunk.
 pub fn found_run(counterexample: &Counterexample, is_done: bool, on_open: &Callback<String>) -> Html {
-    let Counterexample { run: link, says: description, acts: action_count, events, .. } = counterexample;
+    let Counterexample { link, description, action_count, event_count: events, .. } = counterexample;
     let size_after_shrinking = language().made_small(*action_count, *events, is_done);
     let onclick = click_handler(link.clone(), on_open);
     html! {
@@ -51,15 +51,14 @@ pub fn found_run(counterexample: &Counterexample, is_done: bool, on_open: &Callb
     }
 }
 
-/// The form and the result. `search.wish` holds the options that the user has chosen, and `search.catch` the
-/// counterexample, once one is found.
+/// The form and the result.
 pub fn panel(
     search: &ViolationSearch,
     &PanelContext { session, on_effect, .. }: &PanelContext<'_>,
-    on_search: Callback<HuntMsg>,
+    on_search: Callback<FindViolationMsg>,
 ) -> Html {
     let family = session.base().protocol.family();
-    let on_open = &on_effect.reform(|link| Effect::Runs(RunsMsg::Given(link)));
+    let on_open = &on_effect.reform(|link| Effect::Runs(RunsMsg::OpenText(link)));
     // These are in the order of `SEARCH_CONDITIONS`.
     let condition_labels = [
         "search-safety-is-violated",
@@ -70,8 +69,9 @@ pub fn panel(
     ]
     .map(|id| label!(id));
     let scope_labels = [label!("search-random-clusters"), label!("search-this-cluster")];
-    let (options, is_running) = (search.wish, search.is_going());
-    let SearchOptions { aim: selected_condition, off: rule_change, is_here: is_this_cluster } = options;
+    let (options, is_running) = (search.options, search.is_running());
+    let SearchOptions { condition_index: selected_condition, rule_change, uses_current_cluster: is_this_cluster } =
+        options;
     let possible_changes = ProtocolSettings::possible_changes(family);
     let change_names: Vec<String> = std::iter::once(label!("search-none"))
         .chain(possible_changes.iter().map(|rule| rule_change_name(rule)))
@@ -79,30 +79,32 @@ pub fn panel(
     let selected_change = rule_change
         .and_then(|name| possible_changes.iter().position(|rule| *rule == name))
         .map_or(0, |index| index + 1);
-    let on_options = on_search.reform(HuntMsg::Wish);
-    let on_condition = on_options.reform(move |condition_index| SearchOptions { aim: condition_index, ..options });
+    let on_options = on_search.reform(FindViolationMsg::SetOptions);
+    let on_condition = on_options.reform(move |condition_index| SearchOptions { condition_index, ..options });
     let on_change = on_options.reform(move |index: usize| SearchOptions {
-        off: index.checked_sub(1).and_then(|index| possible_changes.get(index).copied()),
+        rule_change: index.checked_sub(1).and_then(|index| possible_changes.get(index).copied()),
         ..options
     });
-    let on_scope = on_options.reform(move |index| SearchOptions { is_here: index == 1, ..options });
+    let on_scope = on_options.reform(move |index| SearchOptions { uses_current_cluster: index == 1, ..options });
     let start_or_stop = on_search.reform(move |_: MouseEvent| {
-        if is_running { HuntMsg::Stop } else { HuntMsg::Go(browser::fresh_seed(), browser::now_ms()) }
+        if is_running {
+            FindViolationMsg::Stop
+        } else {
+            FindViolationMsg::Start(browser::fresh_seed(), browser::now_ms())
+        }
     });
     // There is a status while the worker searches (`Looks`) and after it has crashed (`Broke`), but none while it is
     // idle (`Rests`) or shrinks a run.
     let status_text = match search.progress {
-        Progress::Looks { events, runs, a_second: events_per_second } => {
-            language().hunted(events, runs, events_per_second)
-        }
-        Progress::Broke => label!("search-failed"),
-        Progress::Rests | Progress::Shrinks => String::new(),
+        Progress::Searching { events, runs, events_per_second } => language().hunted(events, runs, events_per_second),
+        Progress::Crashed => label!("search-failed"),
+        Progress::Idle | Progress::Shrinking => String::new(),
     };
     html! {
         <section aria-label={label!("search-find-a-violation")}>
             // The result comes first, so that it is visible without scrolling.
             <div data-announce="true">
-                if let Some(counterexample) = &search.catch {
+                if let Some(counterexample) = &search.counterexample {
                     { found_run(counterexample, !is_running, on_open) }
                 }
             </div>
@@ -110,7 +112,7 @@ pub fn panel(
             { select_field(label!("what-if-change"), &change_names, selected_change, is_running, &on_change) }
             { select_field(label!("search-scope"), &scope_labels, usize::from(is_this_cluster), is_running, &on_scope) }
             <p class="do">
-                <Button kind={ButtonKind::primary_if(search.catch.is_none())} onclick={start_or_stop}>
+                <Button kind={ButtonKind::primary_if(search.counterexample.is_none())} onclick={start_or_stop}>
                     { if is_running { label!("search-stop") } else { label!("search-start") } }
                 </Button>
             </p>

@@ -95,9 +95,9 @@ fn verdict(what_if: &WhatIf) -> Html {
         Some(Finding::Counterexample(counterexample)) => html! {
             <>
                 { heading(Impact::Unsafe) }
-                <p class="says">{ counterexample.says.clone() }</p>
+                <p class="says">{ counterexample.description.clone() }</p>
                 if matches!(what_if.activity, WorkerActivity::Searching(_)) {
-                    <p class="note">{ language().made_small(counterexample.acts, counterexample.events, false) }</p>
+                    <p class="note">{ language().made_small(counterexample.action_count, counterexample.event_count, false) }</p>
                 }
             </>
         },
@@ -123,14 +123,14 @@ fn evidence(what_if: &WhatIf, context: &PanelContext<'_>, send: &Callback<WhatIf
     let finding = what_if.finding.as_ref().filter(|_| !matches!(what_if.activity, WorkerActivity::Searching(_)))?;
     let (rule_change, protocol) = (what_if.rule_change, &context.session.base().protocol);
     let link = match finding {
-        Finding::Counterexample(counterexample) => counterexample.run.as_str(),
+        Finding::Counterexample(counterexample) => counterexample.link.as_str(),
         // A rule that can be disabled safely has a stored run that shows the cost.
         Finding::Nothing { .. } if rule_change.variant().is_none() => {
             counterexample_link(rule_change.family(protocol.family()), rule_change.name)
         }
         Finding::Nothing { .. } => "",
     };
-    let on_open = controls::click_handler(Effect::Runs(RunsMsg::Given(link.to_owned())), context.on_effect);
+    let on_open = controls::click_handler(Effect::Runs(RunsMsg::OpenText(link.to_owned())), context.on_effect);
     let start_button = |caption: String, keeps_changes| {
         html! {
             <Button onclick={controls::click_handler(WhatIfMsg::Start { keeps_changes }, send)}>{ caption }</Button>

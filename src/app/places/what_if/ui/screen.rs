@@ -2,7 +2,7 @@
 
 use super::{experiment, find_violation, prediction};
 use crate::app::common::ui::controls::segmented_control;
-use crate::app::places::what_if::model::find_violation::{HuntMsg, ViolationSearch};
+use crate::app::places::what_if::model::find_violation::{FindViolationMsg, ViolationSearch};
 use crate::app::places::what_if::model::state::{Tab, WhatIf, WhatIfMsg};
 use crate::app::stage::run::ui::PanelContext;
 use crate::label;
@@ -13,7 +13,7 @@ pub fn screen(
     search: &ViolationSearch,
     context: &PanelContext<'_>,
     send: &Callback<WhatIfMsg>,
-    on_search: Callback<HuntMsg>,
+    on_search: Callback<FindViolationMsg>,
 ) -> Html {
     let tabs = [
         (Tab::Rule, label!("what-if-change-a-rule")),

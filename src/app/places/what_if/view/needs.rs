@@ -22,8 +22,8 @@ pub fn action_explanations(session: &Session) -> Vec<RequiredAction> {
             let is_single_step = false;
             RequiredAction {
                 at_us: action.at_us,
-                act: wording::action(session, &action.command),
-                without: wording::plain(
+                description: wording::action(session, &action.command),
+                result_without: wording::plain(
                     &session_without_action,
                     &narration(&session_without_action, is_single_step).headline,
                 ),

@@ -114,7 +114,7 @@ impl App {
             return Entry { address: route.to_subject(Subject::Sandbox), route, own_run, ..Entry::default() };
         }
         address.other_parameters = route.other_parameters.clone();
-        let lesson_player = &self.page.school;
+        let lesson_player = &self.page.lesson_player;
         // Whether a reload would lose this moment if it relied on the storage alone.
         let is_unstored = match lesson_player.course() {
             // The storage has the student's answers, and the nodes that they choose in an exercise on majorities. It
@@ -144,12 +144,12 @@ impl App {
 
     /// Whether the run on screen is the one in the URL's fragment, without an edit, and belongs to no lesson.
     fn shows_received_run(&self) -> bool {
-        self.is_run_from_fragment() && self.page.school.latest().is_none()
+        self.is_run_from_fragment() && self.page.lesson_player.latest().is_none()
     }
 
     /// During *Watch from the start*, the link to the shared moment. The moments on the way must not replace it.
     fn watched_link(&self) -> Option<String> {
-        let (moment, session) = self.page.time.watched_moment().zip(self.page.session())?;
+        let (moment, session) = self.page.playback.watched_moment().zip(self.page.session())?;
         if self.shows_received_run() {
             return Some(self.environment.route.fragment.clone());
         }
@@ -159,7 +159,7 @@ impl App {
     /// A route that shows the current screen in a browser that lacks this one's storage: it has the run or the document
     /// in its fragment, and the selection in its query. `None` if `route` is to be used as it is.
     fn portable_route(&self, route: &Route) -> Option<Route> {
-        let (page, lesson_player) = (&self.page, &self.page.school);
+        let (page, lesson_player) = (&self.page, &self.page.lesson_player);
         // *Practice* needs no run, and a run that is still being opened is not on screen yet.
         if route.subject.is_practice() || page.runs.progress().is_some() {
             return None;

@@ -4,9 +4,6 @@
 //! A lesson may have to be downloaded, and a run replayed, so arriving has two phases. [`App::load`] or [`App::arrive`]
 //! starts the work and sets `pending_route`. Once the content is there, [`App::finish_arrival`] applies the rest of the
 //! route.
-//!
-//! In [`Page`](crate::app::shell::model::page::Page), `school` is the lesson player, `look` is the state of the view,
-//! and `choices` has the stored preferences.
 
 use super::history::RouteCause;
 use super::{App, LessonDownload, PracticePage};
@@ -56,7 +53,7 @@ impl App {
         // A lesson that was downloaded with the page is dropped unless the route names it.
         self.linked_lesson
             .take_if(|lesson| !matches!(&route.subject, Subject::Lesson(link) if link.name == lesson.name));
-        self.page.choices.is_projector = route.other_parameters.get("projector").is_some();
+        self.page.preferences.is_presenting = route.other_parameters.get("projector").is_some();
         if route.subject.is_practice() {
             self.open_practice(route.subject);
             // A reload must show the same problem, so the URL gets the seed.
@@ -166,7 +163,7 @@ impl App {
             Subject::Lesson(_) => {
                 // A lesson is written for the simple view, so the protocol view is turned off. Its link can turn it on
                 // again.
-                self.page.look.is_close = false;
+                self.page.view_state.is_protocol_view = false;
                 self.restore_view(&route);
                 self.pending_route = Some((route, cause));
                 return;
@@ -182,7 +179,7 @@ impl App {
 
     /// Whether a lesson is current or paused. It may have advanced since the history entry was made.
     fn is_lesson_open(&self, link: &LessonLink) -> bool {
-        let Some((course, start)) = self.page.school.open_course().zip(link.start()) else { return false };
+        let Some((course, start)) = self.page.lesson_player.open_course().zip(link.start()) else { return false };
         // The story *Invent Raft* links to its own chapters, so there the chapter must match too.
         course.story().is_none_or(|story_place| story_place.chapter_index == start.chapter)
             && (course.name(), course.variant()) == (&link.name, start.variant)
@@ -197,7 +194,7 @@ impl App {
 
     /// Shows the route's run in the sandbox. Following a link reopens the run even if it is already shown.
     fn open_run(&mut self, route: &Route, cause: RouteCause) {
-        if self.page.school.course().is_some() || self.page.runs.election().is_some() {
+        if self.page.lesson_player.course().is_some() || self.page.runs.election().is_some() {
             self.navigate(NavigationMsg::Go(Place::Sandbox));
         }
         let is_shown = self.subject_on_stage() == route.subject && self.environment.route.fragment == route.fragment;
@@ -205,7 +202,7 @@ impl App {
             self.environment.route = route.clone();
             self.send_to_page(Effect::Runs(RunsMsg::Address(self.environment.fragment())));
             // The run opens in the view that the user prefers, simple or protocol, unless the route names one.
-            self.page.look.is_close = self.page.choices.is_close;
+            self.page.view_state.is_protocol_view = self.page.preferences.is_protocol_view;
             self.restore_view(route);
         }
     }
@@ -221,8 +218,8 @@ impl App {
         match &route.subject {
             Subject::Lesson(link) => {
                 self.begin_lesson(link);
-                self.page.look.requested_viewer = route.view.get(NODE);
-                self.page.look.requested_beat = route.view.get(BEAT);
+                self.page.view_state.requested_viewer = route.view.get(NODE);
+                self.page.view_state.requested_beat = route.view.get(BEAT);
                 self.page.protocol_view.requested_selection = route.view.get("select");
                 self.page.protocol_view.requested_task_node = route.view.get(TASKS);
                 self.page.synchronise(&mut self.environment);
@@ -253,7 +250,7 @@ impl App {
         match self.environment.route.other_parameters.take("play") {
             Some(play_parameter) => self.play_linked_answer(&play_parameter),
             // An iframe may be out of view, and its host expects it to start paused.
-            None if self.environment.route.other_parameters.get("embed").is_some() => self.page.time.stop(),
+            None if self.environment.route.other_parameters.get("embed").is_some() => self.page.playback.stop(),
             None => {}
         }
     }
@@ -261,7 +258,7 @@ impl App {
     /// Applies the URL parameter `play`, with which an article's figure links to a lesson. `answer` plays the correct
     /// answer, and a number picks that choice. Any other value only plays the chapter's introduction.
     fn play_linked_answer(&mut self, play_parameter: &str) {
-        let choice_count = self.page.school.course().map_or(0, |course| course.words().choices.len());
+        let choice_count = self.page.lesson_player.course().map_or(0, |course| course.words().choices.len());
         let choice_number =
             play_parameter.parse::<usize>().ok().filter(|choice_number| (1..=choice_count).contains(choice_number));
         let response = choice_number
@@ -320,7 +317,7 @@ impl App {
             _ => {
                 self.awaits_lesson()
                     || matches!(self.page.screen(), Some(Screen::Lessons | Screen::PathEnd))
-                    || self.page.look.overlay() == Overlay::Walkthrough
+                    || self.page.view_state.overlay() == Overlay::Walkthrough
                     || self.page.author.is_active && self.page.author.draft.steps.iter().any(Step::is_lesson)
             }
         };
@@ -333,7 +330,7 @@ impl App {
     /// that its address is kept for another attempt.
     pub(super) fn receive_lessons(&mut self, lessons: Option<LoadedLessons>) {
         if let Some(lessons) = lessons {
-            self.page.school.translate(&lessons);
+            self.page.lesson_player.translate(&lessons);
             self.page.lesson_tracker.lessons = lessons.clone();
             (self.place_states.lessons, self.place_states.download) = (lessons, LessonDownload::Complete);
         } else {
@@ -343,7 +340,7 @@ impl App {
 
     /// Plays a walkthrough that has waited for the download of the lessons.
     pub(super) fn continue_walkthrough(&mut self) {
-        if self.page.school.awaited_step().is_some() {
+        if self.page.lesson_player.awaited_step().is_some() {
             self.page.control().stop_waiting_for_lessons();
             self.page.synchronise(&mut self.environment);
         }

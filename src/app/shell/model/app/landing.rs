@@ -47,7 +47,7 @@ impl App {
         if self.pending_route.is_some() || self.environment.has_parameter("embed") {
             return;
         }
-        let open_lesson = self.page.school.lesson();
+        let open_lesson = self.page.lesson_player.lesson();
         let query = match open_lesson {
             Some(course) if course.has_only_challenges_left() => None,
             Some(course) if course.chapter_index() > 0 => Some(Route::from(self.subject_on_stage()).to_url("")),

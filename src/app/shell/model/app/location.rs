@@ -1,8 +1,5 @@
 //! Computes [`Route`]s from the page's state: where the user is, the link that *Share* offers, and the link from an
 //! embed to the full page. [`arrival`](super::arrival) does the reverse.
-//!
-//! `page.school` is the lesson player, `page.look` is the state of the view, and `page.choices` are the user's
-//! preferences.
 
 use super::{App, PracticePage};
 use crate::app::common::model::environment::PageEnvironment;
@@ -39,7 +36,7 @@ impl App {
     /// covers it.
     pub(super) fn subject_on_stage(&self) -> Subject {
         let route = &self.environment.route;
-        match (self.page.school.course(), &route.subject) {
+        match (self.page.lesson_player.course(), &route.subject) {
             (Some(course), _) if course.is_lesson() => Subject::chapter(course.name(), course.start()),
             // A link can set a goal for its run, such as two leaders at once, without any lesson.
             (Some(course), _) if course.is_standalone_goal() && !route.fragment.is_empty() => {
@@ -64,20 +61,21 @@ impl App {
     fn view_parameters(&self) -> Parameters {
         let page = &self.page;
         let mut parameters: Parameters = page.view_parameters().into_iter().collect();
-        let (prefers_protocol_view, shows_protocol_view) = (page.choices.is_close, page.look.is_close);
+        let (prefers_protocol_view, shows_protocol_view) =
+            (page.preferences.is_protocol_view, page.view_state.is_protocol_view);
         // Without this parameter, a reload would switch to the preferred view.
         if prefers_protocol_view && !shows_protocol_view && page.runs.election().is_none() {
             parameters.set("view", Some("simple"));
         }
         // A walkthrough names its step, from 1. While its lessons load, that is the step that it is waiting to show.
-        let lesson_player = &page.school;
+        let lesson_player = &page.lesson_player;
         let walkthrough_position = page.walkthrough().and(lesson_player.course()).map(Course::place);
         let step_number = walkthrough_position.map(|(index, _)| lesson_player.awaited_step().unwrap_or(index) + 1);
         parameters.set("step", step_number.filter(|&step_number| step_number > 1));
         parameters.set(TASKS, page.context().task_node_parameter());
         parameters.set(WHY, page.why_parameter());
         // The position at which the answer to a shared question stops playing.
-        parameters.set(UNTIL, page.look.question_ending.and_then(Ending::until_parameter));
+        parameters.set(UNTIL, page.view_state.question_ending.and_then(Ending::until_parameter));
         // The URL names the node whose view is shown, unless the chapter selects that node anyway.
         let chapter_viewpoint = || page.context().references().and_then(|references| references.viewer);
         parameters.set(NODE, page.context().viewer().filter(|&node| chapter_viewpoint() != Some(node)));
@@ -88,7 +86,7 @@ impl App {
     /// Whether the lesson of the route, or those of the walkthrough on screen, are still loading or have failed to.
     pub fn awaits_lesson(&self) -> bool {
         matches!(self.pending_route, Some((Route { subject: Subject::Lesson(_), .. }, _)))
-            || self.page.school.awaited_step().is_some()
+            || self.page.lesson_player.awaited_step().is_some()
                 && self.place_states.practice_page.is_none()
                 && self.page.screen().is_none()
     }
@@ -132,7 +130,7 @@ impl App {
         }
         let fragment = match self.page.walkthrough() {
             Some(walkthrough) if route.fragment.is_empty() => walkthrough.link().ok(),
-            _ if self.page.school.course().is_some() => return route,
+            _ if self.page.lesson_player.course().is_some() => return route,
             _ => self.page.session().map(|session| session.run().to_link()),
         };
         Route { subject: Subject::Sandbox, fragment: fragment.unwrap_or_default(), ..route }

@@ -192,8 +192,8 @@ impl App {
             linked_lesson,
             pending_key: None,
         };
-        // The user's stored preference for reduced motion (`is_still`) overrides the system's setting.
-        app.set_reduced_motion(app.page.choices.is_still.or(conditions.prefers_reduced_motion));
+        // The user's stored preference for reduced motion overrides the system's setting.
+        app.set_reduced_motion(app.page.preferences.reduces_motion.or(conditions.prefers_reduced_motion));
         app.load(app.landing_route(route));
         app.remember_lesson_to_resume();
         app
@@ -209,7 +209,7 @@ impl App {
 
     /// Turns animations off or on. The root component calls this, because only it knows the system's preference.
     pub const fn set_reduced_motion(&mut self, is_reduced: bool) {
-        self.page.look.has_reduced_motion = is_reduced;
+        self.page.view_state.has_reduced_motion = is_reduced;
     }
 
     /// Whether closing the tab would lose work, because the storage rejected it.

@@ -108,7 +108,7 @@ impl App {
         }
         let Some(run) = linked_run(address) else {
             let is_other = |walkthrough: &Walkthrough| walkthrough.link().is_ok_and(|link| link != address.fragment);
-            return self.page.school.course().is_none_or(|course| course.walkthrough().is_some_and(is_other));
+            return self.page.lesson_player.course().is_none_or(|course| course.walkthrough().is_some_and(is_other));
         };
         let mut open_sessions = self.page.session().into_iter().chain(self.page.runs.own_session());
         !open_sessions.any(|session| EncodedRun::of(session).continues(&run))
@@ -136,9 +136,8 @@ impl App {
         self.navigate(NavigationMsg::Go(Place::Sandbox));
         self.environment.clear_address();
         self.send_to_page(Effect::Runs(RunsMsg::OpenSaved(id)));
-        // The run opens in the view that the user prefers, unless the route names one. `is_close` ("close-up") selects
-        // the protocol view instead of the simple one.
-        self.page.look.is_close = self.page.choices.is_close;
+        // The run opens in the view that the user prefers, unless the route names one.
+        self.page.view_state.is_protocol_view = self.page.preferences.is_protocol_view;
         self.restore_view(&route);
         self.pending_route = Some((
             Route { other_parameters: self.environment.route.other_parameters.clone(), ..route },

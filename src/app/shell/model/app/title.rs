@@ -58,8 +58,7 @@ impl App {
             _ if self.awaits_lesson() => Some(label!("lessons-title")),
             _ if page.runs.election().is_some() => Some(label!("welcome-election")),
             (None, None) => {
-                // `school` is the lesson player.
-                let lesson_title = page.school.course().map(|course| plain(course.title(), CHARACTERS_MAX));
+                let lesson_title = page.lesson_player.course().map(|course| plain(course.title(), CHARACTERS_MAX));
                 lesson_title.filter(|title| !title.is_empty()).or_else(|| page.session().map(run_title))
             }
         };

@@ -1,7 +1,7 @@
 //! [`App::update`], through which every change of the model goes. It handles a message, compares the [`Route`] before
 //! and after, and updates the browser's history accordingly.
 //!
-//! `self.page` is the simulator. Its `look` holds the open panel and the selection, and its `school` plays the lessons.
+//! `self.page` is the simulator.
 
 use super::history::RouteCause;
 use super::recognition::StoredRun;
@@ -55,7 +55,7 @@ impl App {
         // `old_route` describes the whole page. The environment's route is the part that the simulator edits itself.
         let (old_route, old_simulator_route) = (self.route(), self.environment.route.clone());
         let selection_before = self.page.protocol_view.selected();
-        let (was_loading_link, overlay_before) = (self.pending_route.is_some(), self.page.look.overlay());
+        let (was_loading_link, overlay_before) = (self.pending_route.is_some(), self.page.view_state.overlay());
         let was_awaiting_lesson = self.awaits_lesson();
         let replacements_before = self.page.runs.replacement_count();
         let Some(mut cause) = self.dispatch(msg, &old_route, narration_words) else { return Redraw::Nothing };
@@ -86,7 +86,7 @@ impl App {
             self.remember_lesson_to_resume();
         }
         let has_begun_to_wait = self.awaits_lesson() && !was_awaiting_lesson;
-        if old_route != new_route || overlay_before != self.page.look.overlay() || has_begun_to_wait {
+        if old_route != new_route || overlay_before != self.page.view_state.overlay() || has_begun_to_wait {
             self.request_lessons();
         }
         Redraw::All
@@ -135,7 +135,11 @@ impl App {
                 if !old_route.subject.is_practice()
                     && (link.starts_with('#') || link.contains('#') && content::read(&link).is_err()) =>
             {
-                return self.update_page(Effect::Runs(RunsMsg::Given(link)).into(), RouteCause::Other, narration_words);
+                return self.update_page(
+                    Effect::Runs(RunsMsg::OpenText(link)).into(),
+                    RouteCause::Other,
+                    narration_words,
+                );
             }
             AppMsg::FollowLink(url) | AppMsg::LinkPasted(url) => self.arrive(Route::parse(&url), cause),
             AppMsg::HistoryMoved(entry) => {
@@ -184,7 +188,7 @@ impl App {
         if self.place_states.practice_page.is_some() {
             match &msg {
                 PageMsg::HostRequest(_) => return None,
-                PageMsg::Effect(Effect::Runs(RunsMsg::Given(text))) if is_accidental_paste(text) => return None,
+                PageMsg::Effect(Effect::Runs(RunsMsg::OpenText(text))) if is_accidental_paste(text) => return None,
                 // Dropped files, and their errors, belong to the simulator.
                 PageMsg::Effect(_) | PageMsg::CheckLogs(_) => {
                     self.navigate(NavigationMsg::Go(Place::Sandbox));
@@ -204,7 +208,7 @@ impl App {
     fn change_language(&mut self, language_code: &str) {
         self.environment.route.other_parameters.set("lang", Some(language_code));
         self.page.lesson_tracker.lessons = LoadedLessons::default();
-        self.place_states.download = if self.page.school.open_course().is_some() {
+        self.place_states.download = if self.page.lesson_player.open_course().is_some() {
             LessonDownload::Requested
         } else {
             LessonDownload::NotRequested

@@ -9,16 +9,16 @@ use super::story::StorySource;
 use crate::app::shell::model::page::Page;
 use crate::app::stage::run::model::context::RunContext;
 
-/// An imported log (`page.traced`) takes precedence, and then an [election by hand](crate::app::stage::election).
-/// Otherwise the source is the run or one node's view of it. During the introductory [story](crate::lesson::story), a
-/// [`StorySource`] wraps that source to simplify it.
+/// An imported log takes precedence, and then an [election by hand](crate::app::stage::election). Otherwise the source
+/// is the run or one node's view of it. During the introductory [story](crate::lesson::story), a [`StorySource`] wraps
+/// that source to simplify it.
 pub fn current_source(page: &Page) -> Box<dyn Source + '_> {
     source_in(page, page.context())
 }
 
 /// Like [`current_source`], for a context that may hold another moment of the run.
 pub fn source_in<'a>(page: &'a Page, context: RunContext<'a>) -> Box<dyn Source + 'a> {
-    if let Some(log) = &page.traced {
+    if let Some(log) = &page.imported_logs {
         return Box::new(LogSource { log, context });
     }
     // While the user fills in *New cluster*, the stage shows the cluster that the form describes.

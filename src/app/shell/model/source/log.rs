@@ -23,11 +23,11 @@ pub struct LogSource<'a> {
 impl Source for LogSource<'_> {
     /// `None` if the logs could not be read. They are never compared with a second run.
     fn scene(&self, side: Side) -> Option<Scene> {
-        self.log.read.as_deref().ok().filter(|_| side == Side::Main).map(replay::scene)
+        self.log.replay.as_deref().ok().filter(|_| side == Side::Main).map(replay::scene)
     }
 
     fn badges(&self, _side: Side) -> Vec<Badges> {
-        let names = self.log.read.iter().flat_map(|replay| &replay.trace.names);
+        let names = self.log.replay.iter().flat_map(|replay| &replay.trace.names);
         names.map(|name| Badges { name: Some(name.clone()), ..Badges::default() }).collect()
     }
 
@@ -40,12 +40,12 @@ impl Source for LogSource<'_> {
     }
 
     fn narration(&self) -> Option<Narration> {
-        self.log.read.as_deref().ok().map(replay::narration)
+        self.log.replay.as_deref().ok().map(replay::narration)
     }
 
     fn timeline(&self) -> Option<Timeline> {
         Some(Timeline {
-            leaders: self.log.reigns.clone(),
+            leaders: self.log.timeline.clone(),
             axis: Some(self.log.axis.clone()),
 
             clock: Some(self.log.now()),
@@ -58,6 +58,6 @@ impl Source for LogSource<'_> {
     }
 
     fn playback_controls(&self) -> PlaybackControls {
-        PlaybackControls { is_playing: self.log.is_going(), is_primary: false, is_adaptive: false }
+        PlaybackControls { is_playing: self.log.is_playing(), is_primary: false, is_adaptive: false }
     }
 }

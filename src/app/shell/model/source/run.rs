@@ -60,7 +60,8 @@ fn name_options(scene: &mut Scene, session: &Session) {
     let protocol = &session.base().protocol;
     let Some(names) = changed_options(session.base()) else { return };
     let has_other_changes = protocol.changes().iter().any(|rule| !["pre_vote", "check_quorum"].contains(rule));
-    scene.altered = if has_other_changes { format!("{}\n{names}", scene.altered) } else { names };
+    scene.changed_rules_notice =
+        if has_other_changes { format!("{}\n{names}", scene.changed_rules_notice) } else { names };
 }
 
 impl RunSource<'_> {
@@ -69,7 +70,7 @@ impl RunSource<'_> {
             return Some(scene(preview).at_rest());
         }
         let session = self.context.session?;
-        let mut scene = scene(session).without(self.context.view_state.hidden);
+        let mut scene = scene(session).without(self.context.view_state.hidden_traffic);
         // A lesson shows a client only once its run has one.
         scene.client.take_if(|_| self.context.lesson_player.course().is_some() && session.sim().clients().is_empty());
         clear_old_crosses(&mut scene, session, self.context.is_sandbox());
@@ -154,7 +155,7 @@ impl Source for RunSource<'_> {
     fn callout(&self) -> Option<Callout> {
         let session = self.context.session.filter(|session| self.context.shows_callout(session))?;
         let callout = Callout::for_last_event(session)?;
-        let is_simple_sandbox = self.context.is_sandbox() && !self.context.view_state.is_close;
+        let is_simple_sandbox = self.context.is_sandbox() && !self.context.view_state.is_protocol_view;
         (!is_simple_sandbox || !callout.is_harmless_doubt(session.sim())).then_some(callout)
     }
 
@@ -187,7 +188,9 @@ impl Source for RunSource<'_> {
     fn hidden_message_count(&self) -> usize {
         let flights = self.context.session.into_iter().flat_map(|session| session.sim().flights());
         flights
-            .filter(|(_, flight)| self.context.view_state.hidden.has(flight.message.summary().traffic() as usize))
+            .filter(|(_, flight)| {
+                self.context.view_state.hidden_traffic.has(flight.message.summary().traffic() as usize)
+            })
             .count()
     }
 
@@ -242,22 +245,22 @@ impl Source for RunSource<'_> {
         ))
     }
 
-    /// Only the sandbox's simple view lists the steps. The protocol view (`is_close`) has its own list of events.
+    /// Only the sandbox's simple view lists the steps. The protocol view has its own list of events.
     fn steps(&self) -> Option<Vec<ListedStep>> {
         let context = self.context;
-        let session = context.session.filter(|_| context.is_sandbox() && !context.view_state.is_close)?;
+        let session = context.session.filter(|_| context.is_sandbox() && !context.view_state.is_protocol_view)?;
         // A question and its answer have their own, shorter lists.
         if context.shown_question().is_some() || context.is_at_question_ending() && context.withholds_controls() {
             return None;
         }
         // A wave ends with whichever message was due last, which is rarely worth a row.
-        let has_last_event = !context.playback.is_going() && !context.playback.is_after_wave;
+        let has_last_event = !context.playback.is_active() && !context.playback.is_after_wave;
         let filter =
             StepFilter { has_last_event, has_future: !context.withholds_controls() && !context.conceals_future() };
         let idle_name = idle_time(context).map(|duration| label!("step-idle", duration = duration));
         let steps = self.shown_steps.list_with(session, self.run_generation, filter, idle_name);
         let moves = self.named_moves.of(session, self.run_generation);
-        Some(with_moves(steps, &moves, session.begun(), filter, context.playback.is_going()))
+        Some(with_moves(steps, &moves, session.begun(), filter, context.playback.is_active()))
     }
 
     fn toolbar_content(&self) -> ToolbarContent {
@@ -268,7 +271,7 @@ impl Source for RunSource<'_> {
     }
 
     fn controls(&self) -> Controls {
-        let is_simple_view = !self.context.view_state.is_close;
+        let is_simple_view = !self.context.view_state.is_protocol_view;
         Controls {
             has_view_switches: self.context.session.is_some() && !self.context.view_state.is_setting_up(),
             reveal_switch: self.context.view_state.viewpoint,
@@ -287,7 +290,7 @@ impl Source for RunSource<'_> {
     }
 
     fn playback_controls(&self) -> PlaybackControls {
-        let (is_suspended, is_going) = (self.context.suspends_playback(), self.context.playback.is_going());
+        let (is_suspended, is_going) = (self.context.suspends_playback(), self.context.playback.is_active());
         PlaybackControls {
             is_playing: is_going && !is_suspended,
             is_primary: !is_going && !is_suspended && !self.context.has_primary_action(),

@@ -139,7 +139,7 @@ impl Source for StorySource<'_> {
 
     fn callout(&self) -> Option<Callout> {
         // The speech bubble is hidden while the user has something selected.
-        let is_shown = self.context.view_state.chosen.is_none() && self.context.shows_callout(self.session);
+        let is_shown = self.context.view_state.selected.is_none() && self.context.shows_callout(self.session);
         is_shown.then(|| story_callout(self.session, self.vocabulary())).flatten()
     }
 

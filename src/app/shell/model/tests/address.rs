@@ -12,7 +12,7 @@ use crate::app::shell::model::app::{App, AppMsg, LessonDownload, LoadConditions}
 use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::model::shortcuts::{Key, Shortcut};
 use crate::app::stage::cluster::model::actions::Selected;
-use crate::app::stage::playback::model::player::TimeMsg;
+use crate::app::stage::playback::model::player::PlaybackMsg;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::lesson_player::LessonMsg;
 use crate::app::stage::run::model::view_state::{Overlay, ViewMsg};
@@ -23,7 +23,7 @@ use crate::raft::ReplicaId;
 use crate::seeds::seeds;
 use crate::text::Notice;
 
-const STEP: Effect = Effect::Playback(TimeMsg::Step { is_event: false });
+const STEP: Effect = Effect::Playback(PlaybackMsg::Step { is_event: false });
 const PAGE_DOWN: AppMsg = AppMsg::Key(Key::Shortcut(Shortcut::Page(true)));
 /// Returns to a goal after the state editor has replaced the fragment of its link.
 const GOAL_WITHOUT_FRAGMENT_SEED: u64 = 91;
@@ -37,16 +37,19 @@ fn lecture_link() -> String {
 /// What the user sees, read without any route. In a chapter, it leaves out the user's own answer and attempt.
 fn seen(tab: &BrowserTab) -> String {
     let page = tab.page();
-    let content = match (&tab.app.place_states().practice_page, page.screen(), page.school.course()) {
+    let content = match (&tab.app.place_states().practice_page, page.screen(), page.lesson_player.course()) {
         (Some(practice), ..) => format!("{practice:?}"),
         (_, Some(Screen::StateEditor), _) => format!("{:?}", page.shared_table()),
         (_, Some(screen), _) => format!("{screen:?}"),
         (.., Some(course)) => {
-            let beat =
-                page.school.unfinished_passage().filter(|passage| !passage.is_answer).map(|passage| passage.index);
+            let beat = page
+                .lesson_player
+                .unfinished_passage()
+                .filter(|passage| !passage.is_answer)
+                .map(|passage| passage.index);
             format!("{:?} {} {beat:?} {}", course.place(), course.is_at_follow_up(), course.words().asks)
         }
-        (.., None) => format!("{} {} {:?}", tab.moment(), page.look.is_close, page.look.subject()),
+        (.., None) => format!("{} {} {:?}", tab.moment(), page.view_state.is_protocol_view, page.view_state.subject()),
     };
     format!("{}: {content}", tab.app.title())
 }
@@ -63,16 +66,16 @@ fn act_at_random(tab: &mut BrowserTab, random: &mut Random, links: &[String]) {
         4 => tab.send(PAGE_DOWN),
         5 => tab.send(Effect::SkipBeats),
         6 => tab.crash(node.0 + 1),
-        7 => tab.send(Effect::View(ViewMsg::Choose(Some(Selected::Node(node))))),
-        8 => tab.send(Effect::View(ViewMsg::Closer)),
+        7 => tab.send(Effect::View(ViewMsg::Select(Some(Selected::Node(node))))),
+        8 => tab.send(Effect::View(ViewMsg::ToggleProtocolView)),
         9 => tab.send(Effect::Show(Overlay::STATE_EDITOR)),
-        _ => tab.send(Effect::Playback(TimeMsg::PlayPause)),
+        _ => tab.send(Effect::Playback(PlaybackMsg::PlayPause)),
     }
     for _ in 0..random.pick(&[0, 3, 40]) {
         tab.send(PageMsg::Tick(250.0));
     }
     if tab.page().is_moving() {
-        tab.send(Effect::Playback(TimeMsg::PlayPause));
+        tab.send(Effect::Playback(PlaybackMsg::PlayPause));
     }
 }
 
@@ -102,7 +105,10 @@ fn the_address_and_the_copied_link_open_what_is_on_screen() {
             for link in [tab.address(), &copied] {
                 let other = BrowserTab::open(link);
                 assert_eq!(seen(&other), seen(&tab), "seed {seed}, {link}: {path:#?}");
-                assert!(other.page().school.course().is_none_or(|course| course.stage() == Stage::Told), "{link}");
+                assert!(
+                    other.page().lesson_player.course().is_none_or(|course| course.stage() == Stage::Told),
+                    "{link}"
+                );
             }
         }
     }
@@ -116,7 +122,7 @@ fn a_link_from_a_lesson_reopens_its_question_also_for_a_student_who_has_answered
     sender.play(Effect::Lesson(LessonMsg::Guess(StudentResponse::ShowMe)));
     assert_eq!((sender.shared(), sender.address()), (link.clone(), link.as_str()));
     for recipient in [BrowserTab::open(&link), sender.beside(&link)] {
-        let lesson_player = &recipient.page().school;
+        let lesson_player = &recipient.page().lesson_player;
         assert!(lesson_player.course().unwrap().has_question() && lesson_player.unfinished_passage().is_none());
         assert_eq!(recipient.moment(), question);
     }
@@ -138,7 +144,7 @@ fn a_reload_keeps_the_users_run_with_its_branches_and_makes_no_copy() {
     for start in ["?view=simple".to_owned(), format!("#{}", run_link(2))] {
         let mut tab = BrowserTab::open(&start);
         tab.crash(1);
-        tab.send(Effect::Playback(TimeMsg::Back { is_event: true }));
+        tab.send(Effect::Playback(PlaybackMsg::Back { is_event: true }));
         tab.crash(2);
         for _ in 0..3 {
             tab.send(STEP);
@@ -237,12 +243,12 @@ fn a_linked_lesson_opens_without_the_others_and_page_up_fetches_them() {
     let (previous, linked) = (lesson_named("who-leads"), lesson_named(&lesson_named("who-leads").next));
     let entry = Entry::parse(&format!("?lesson={}", linked.name), None);
     let mut app = App::new(entry, LoadConditions::default(), Some(linked.clone()), Box::new(Storage::default()));
-    assert_eq!(app.page().school.lesson().unwrap().name(), linked.name);
+    assert_eq!(app.page().lesson_player.lesson().unwrap().name(), linked.name);
     assert_eq!(app.place_states().download, LessonDownload::NotRequested);
     app.update(AppMsg::Key(Key::Shortcut(Shortcut::Page(false))), 0);
     assert_eq!(app.place_states().download, LessonDownload::Requested);
     app.update(AppMsg::LessonsLoaded(Some(LESSONS.iter().chain([&*STORY]).cloned().collect())), 0);
-    assert_eq!(app.page().school.lesson().unwrap().name(), previous.name);
+    assert_eq!(app.page().lesson_player.lesson().unwrap().name(), previous.name);
 }
 
 #[test]
@@ -251,6 +257,6 @@ fn a_linked_lesson_respects_reduced_motion_from_its_first_beat() {
         let entry = Entry::parse("?lesson=invent-raft&chapter=5&play=answer", None);
         let load_conditions = LoadConditions { prefers_reduced_motion, ..LoadConditions::default() };
         let app = App::new(entry, load_conditions, Some(STORY.clone()), Box::new(Storage::default()));
-        assert_eq!(app.page().time.is_going(), !prefers_reduced_motion);
+        assert_eq!(app.page().playback.is_active(), !prefers_reduced_motion);
     }
 }

@@ -166,7 +166,7 @@ fn a_solved_attempt_that_is_a_saved_run_opens_in_its_lesson_but_counts_for_no_ne
     solver.solve();
     for is_assigned in [false, true] {
         let mut tab = BrowserTab::sandbox();
-        tab.send(Effect::Runs(RunsMsg::Given(solver.moment())));
+        tab.send(Effect::Runs(RunsMsg::OpenText(solver.moment())));
         let progress = serde_json::json!({ "chapter": 5, "is_answered": true, "is_finished": true, "attempt": tab.page().runs.id(), "answers": { "5": "solved" } });
         tab.storage.local.borrow_mut().insert("lesson.1.who-leads.1".into(), progress.to_string());
         if is_assigned {

@@ -10,7 +10,7 @@ use crate::app::shell::model::shortcuts::{Shortcut, shortcut};
 use crate::app::stage::cluster::model::actions::Selected;
 use crate::app::stage::node_table::view::columns::{LogSpace, SlotState};
 use crate::app::stage::node_table::view::table::{CellMark, NodeTable};
-use crate::app::stage::playback::model::player::TimeMsg;
+use crate::app::stage::playback::model::player::PlaybackMsg;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::lesson_player::LessonMsg;
 use crate::app::stage::run::model::view_state::ViewMsg;
@@ -31,7 +31,7 @@ impl Visit {
     }
 
     fn beat(&self) -> Option<usize> {
-        self.page.school.unfinished_passage().map(|passage| passage.index)
+        self.page.lesson_player.unfinished_passage().map(|passage| passage.index)
     }
 
     fn table(&self) -> NodeTable {
@@ -62,7 +62,7 @@ fn in_play_beats_follow_at_reading_speed_and_the_question_comes_last() {
     visit.send(Effect::PlayBeats);
     let mut shown_ms = [0; 3];
     while let Some(index) = visit.beat() {
-        assert!(visit.page.time.is_going() && visit.card().question.is_none());
+        assert!(visit.page.playback.is_active() && visit.card().question.is_none());
         assert!(shortcut(&visit.page, Shortcut::Digit(0)).is_none());
         visit.send(PageMsg::Tick(50.0));
         shown_ms[index] += 50;
@@ -98,13 +98,13 @@ fn the_run_stops_at_the_decision_and_frames_what_was_compared() {
 fn a_clicker_hurries_and_goes_back() {
     let mut visit = Visit::at_question("old-entry", 3);
     visit.send(NO);
-    assert!(visit.page.time.is_going());
+    assert!(visit.page.playback.is_active());
     visit.click(true);
     let rejection = visit.quotation();
-    assert_eq!((visit.beat(), visit.page.time.is_going()), (Some(0), false));
+    assert_eq!((visit.beat(), visit.page.playback.is_active()), (Some(0), false));
     visit.click(true);
     visit.click(false);
-    assert_eq!((visit.beat(), visit.quotation(), visit.page.time.is_going()), (Some(0), rejection, false));
+    assert_eq!((visit.beat(), visit.quotation(), visit.page.playback.is_active()), (Some(0), rejection, false));
     visit.click(false);
     assert!(visit.card().question.is_some());
     for expected in [Some(1), Some(0), None] {
@@ -119,9 +119,9 @@ fn stepping_keeps_the_sentence_with_its_event() {
     let mut visit = Visit::new("");
     visit.begin("log-repair", 1, 0);
     assert_eq!(visit.beat(), Some(0));
-    visit.send(Effect::Playback(TimeMsg::Step { is_event: false }));
+    visit.send(Effect::Playback(PlaybackMsg::Step { is_event: false }));
     assert_eq!((visit.beat(), visit.framed()), (Some(1), vec![(1, 3), (2, 3)]));
-    visit.play(Effect::Playback(TimeMsg::PlayPause));
+    visit.play(Effect::Playback(PlaybackMsg::PlayPause));
     assert!(visit.card().question.is_some());
 }
 
@@ -129,12 +129,12 @@ fn stepping_keeps_the_sentence_with_its_event() {
 fn with_reduced_motion_every_beat_is_a_still_and_every_decision_has_its_callout() {
     for lesson in LESSONS.iter().filter(|lesson| lesson.has_beats()) {
         let mut visit = Visit::new("");
-        visit.page.look.has_reduced_motion = true;
+        visit.page.view_state.has_reduced_motion = true;
         visit.begin(&lesson.name, 0, 0);
         let mut seen = Vec::new();
-        while visit.page.school.course().unwrap().graded_attempt().is_none() {
-            if let Some(passage) = visit.page.school.passage().filter(|_| visit.card().beat.is_some()) {
-                assert!(!visit.page.time.is_going());
+        while visit.page.lesson_player.course().unwrap().graded_attempt().is_none() {
+            if let Some(passage) = visit.page.lesson_player.passage().filter(|_| visit.card().beat.is_some()) {
+                assert!(!visit.page.playback.is_active());
                 assert_eq!(passage.beat().position, visit.page.session().unwrap().position());
                 assert_eq!(passage.beat().is_decision, visit.page.callout.is_some());
                 seen.push(passage.beat().clone());
@@ -197,13 +197,13 @@ fn a_question_about_the_current_commits_hides_them_until_it_is_answered() {
     assert!(visit.table().cells().any(|cell| cell.slot.state == SlotState::Committed));
 
     let mut visit = Visit::at_question("no-answer", 0);
-    visit.send(Effect::View(ViewMsg::Choose(Some(Selected::EntryOn(node(1), 0)))));
+    visit.send(Effect::View(ViewMsg::Select(Some(Selected::EntryOn(node(1), 0)))));
     assert_eq!(Inspection::of(visit.page.context(), None).unwrap().text.plain(&[]), "Answer the question to see this.");
 }
 
 #[test]
 fn the_timeline_marks_a_violation_only_once_it_has_happened() {
-    let is_marked = |visit: &Visit| visit.page.source().timeline().unwrap().leaders.broken_us.is_some();
+    let is_marked = |visit: &Visit| visit.page.source().timeline().unwrap().leaders.violation_us.is_some();
     let mut visit = Visit::at_question("heartbeat", 1);
     visit.play(NO);
     visit.send(Effect::SkipBeats);
@@ -218,7 +218,7 @@ fn a_host_pauses_and_plays_beats() {
     visit.begin("log-repair", 0, 0);
     for (command, is_going) in [("play", true), ("pause", false), ("pause", false), ("play", true)] {
         visit.send(PageMsg::HostRequest(serde_json::json!([1, format!("\"{command}\"")]).to_string()));
-        assert_eq!(visit.page.time.is_going(), is_going);
+        assert_eq!(visit.page.playback.is_active(), is_going);
     }
 }
 
@@ -227,7 +227,7 @@ fn an_interrupted_answer_keeps_its_sentence_and_plays_again_on_return() {
     let mut visit = Visit::at_question("old-entry", 3);
     visit.play(NO);
     visit.click(true);
-    visit.send(Effect::Playback(TimeMsg::PlayPause));
+    visit.send(Effect::Playback(PlaybackMsg::PlayPause));
     assert_eq!(visit.beat(), Some(1));
     visit.send(Effect::Lesson(LessonMsg::Leave));
     visit.play(Effect::Lesson(LessonMsg::Resume));
@@ -242,6 +242,6 @@ fn only_the_tour_and_a_link_that_asks_to_play_start_by_themselves() {
         ("?embed&lesson=tour", false),
         ("?embed&lesson=log-repair&play=opening", true),
     ] {
-        assert_eq!(BrowserTab::open(url).page().time.is_going(), is_going, "{url}");
+        assert_eq!(BrowserTab::open(url).page().playback.is_active(), is_going, "{url}");
     }
 }

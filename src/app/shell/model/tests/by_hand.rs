@@ -8,7 +8,7 @@ use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::model::places::Place;
 use crate::app::stage::cluster::model::actions::Selected;
 use crate::app::stage::election::view::{ElectionText, election_text};
-use crate::app::stage::playback::model::player::TimeMsg;
+use crate::app::stage::playback::model::player::PlaybackMsg;
 use crate::app::stage::run::model::branch_message::BranchMsg;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::view_state::{Overlay, ViewMsg};
@@ -23,7 +23,7 @@ const UNDO: Effect = Effect::Branches(BranchMsg::Undo);
 
 impl BrowserTab {
     fn time_out(&mut self, node: u8) {
-        self.send(Effect::View(ViewMsg::Choose(Some(Selected::Node(ReplicaId(node - 1))))));
+        self.send(Effect::View(ViewMsg::Select(Some(Selected::Node(ReplicaId(node - 1))))));
     }
 
     fn arrows(&self) -> Vec<FlightName> {
@@ -31,7 +31,7 @@ impl BrowserTab {
     }
 
     fn select_arrow(&mut self, arrow: FlightName) {
-        self.send(Effect::View(ViewMsg::Choose(Some(Selected::Message(arrow)))));
+        self.send(Effect::View(ViewMsg::Select(Some(Selected::Message(arrow)))));
     }
 
     fn deliver(&mut self, links: &[(u8, u8)]) {
@@ -117,7 +117,7 @@ fn the_users_run_and_a_paused_lesson_outlast_an_election() {
     tab.follow("?election");
     tab.time_out(3);
     tab.back();
-    assert_eq!(tab.page().school.lesson().unwrap().name(), "timing");
+    assert_eq!(tab.page().lesson_player.lesson().unwrap().name(), "timing");
     tab.go_to_entry(tab.index + 1);
     tab.go(Place::Sandbox);
     assert_eq!((tab.moment(), store::list(&tab.storage)), (own, stored));
@@ -127,7 +127,7 @@ fn the_users_run_and_a_paused_lesson_outlast_an_election() {
 fn a_step_can_be_changed_any_number_of_times() {
     let mut tab = contested();
     for voter in [1, 3, 5].into_iter().cycle().take(BRANCHES_MAX + 5) {
-        tab.send(Effect::Playback(TimeMsg::GoToStep(2)));
+        tab.send(Effect::Playback(PlaybackMsg::GoToStep(2)));
         tab.deliver(&[(4, voter)]);
         let last = tab.page().source().steps().unwrap().pop().unwrap();
         assert_eq!(

@@ -5,7 +5,7 @@ use super::lessons::{isolate, lesson_named, node, restart, time_out};
 use crate::app::shell::model::message::PageMsg;
 use crate::app::stage::chapter::model::content::Verdict;
 use crate::app::stage::cluster::model::actions::ClusterAction;
-use crate::app::stage::playback::model::player::{Pace, TimeMsg};
+use crate::app::stage::playback::model::player::{Pace, PlaybackMsg};
 use crate::app::stage::run::model::branch_message::BranchMsg;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::view_state::Viewpoint;
@@ -14,8 +14,8 @@ use crate::raft::Family;
 use crate::scenario::Run;
 use crate::sim::{Command, EventName};
 
-const STEP: Effect = Effect::Playback(TimeMsg::Step { is_event: false });
-const PLAY: Effect = Effect::Playback(TimeMsg::PlayPause);
+const STEP: Effect = Effect::Playback(PlaybackMsg::Step { is_event: false });
+const PLAY: Effect = Effect::Playback(PlaybackMsg::PlayPause);
 
 impl Visit {
     pub(super) fn quotation(&self) -> String {
@@ -54,7 +54,7 @@ fn playback_pauses_for_a_win_and_a_commit_but_not_for_routine_events() {
         assert_eq!(visit.watch_callouts(20), []);
         visit.send(Effect::Act(ClusterAction::Write));
         assert!(matches!(visit.watch_callouts(30)[..], [(Outcome::Commit, 3_500..)]));
-        visit.send(Effect::Playback(TimeMsg::Pace(Pace::Fast)));
+        visit.send(Effect::Playback(PlaybackMsg::Pace(Pace::Fast)));
         visit.send(Effect::Act(ClusterAction::Write));
         assert_eq!(visit.watch_callouts(1), []);
     }
@@ -83,7 +83,7 @@ fn a_step_stops_at_each_rejection_in_both_directions() {
     }
     assert_eq!(stops.iter().filter(|(_, outcome)| *outcome == Some(Outcome::RejectRequest)).count(), 3);
     for stop in stops.into_iter().rev() {
-        visit.send(Effect::Playback(TimeMsg::Back { is_event: false }));
+        visit.send(Effect::Playback(PlaybackMsg::Back { is_event: false }));
         assert_eq!((visit.page.session().unwrap().position(), visit.outcome()), stop);
     }
 }
@@ -131,7 +131,7 @@ fn the_obstacle_is_found_after_an_early_pause_and_can_be_stepped_through() {
     visit.send(time_out(3));
     visit.send(PLAY);
     assert_eq!(visit.outcome(), Some(Outcome::RejectVote));
-    visit.send(Effect::Playback(TimeMsg::Back { is_event: true }));
+    visit.send(Effect::Playback(PlaybackMsg::Back { is_event: true }));
     assert_eq!((visit.outcome(), visit.card().verdict), (None, Some(Verdict::Incorrect)));
     visit.send(STEP);
     assert!(
@@ -160,6 +160,6 @@ fn a_replay_has_its_callouts_again() {
     for _ in 0..2 {
         visit.send(PLAY);
         assert!(matches!(visit.watch_callouts(15)[..], [(Outcome::Win, _), ..]));
-        visit.send(Effect::Playback(TimeMsg::GoToStep(0)));
+        visit.send(Effect::Playback(PlaybackMsg::GoToStep(0)));
     }
 }

@@ -2,7 +2,7 @@
 
 use super::Visit;
 use crate::app::stage::cluster::model::actions::{ClusterAction, Selected};
-use crate::app::stage::playback::model::player::TimeMsg;
+use crate::app::stage::playback::model::player::PlaybackMsg;
 use crate::app::stage::run::model::effect::Effect;
 use crate::raft::{Payload, ReplicaId};
 use crate::sim::{ClientOptions, Command, Sim};
@@ -19,7 +19,7 @@ impl Visit {
 
     fn step_until<T>(&mut self, find: impl Fn(&Sim) -> Option<T>) -> T {
         let step = |_| {
-            self.send(Effect::Playback(TimeMsg::Step { is_event: true }));
+            self.send(Effect::Playback(PlaybackMsg::Step { is_event: true }));
             find(self.sim())
         };
         (0..500).find_map(step).unwrap()

@@ -11,7 +11,7 @@ use crate::lesson::{Course, Lesson, StudentResponse};
 const FORWARD: Effect = Effect::Lesson(LessonMsg::Next);
 
 fn course(visit: &Visit) -> &Course {
-    visit.page.school.course().unwrap()
+    visit.page.lesson_player.course().unwrap()
 }
 
 /// Opens a chapter's question or challenge, or else its follow-up, if it has one.

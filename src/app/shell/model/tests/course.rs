@@ -4,10 +4,9 @@ use super::Visit;
 use super::lessons::{LESSONS, isolate, node, restart, time_out};
 use super::tab::BrowserTab;
 use crate::app::shell::model::message::PageMsg;
-use crate::app::shell::model::page::Page;
 use crate::app::stage::chapter::model::content::ButtonStyle;
 use crate::app::stage::cluster::model::actions::ClusterAction;
-use crate::app::stage::playback::model::player::TimeMsg;
+use crate::app::stage::playback::model::player::PlaybackMsg;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::lesson_player::{ChallengeMsg, LessonMsg};
 use crate::lesson::StudentResponse;
@@ -42,7 +41,7 @@ fn a_follow_up_shares_the_number_of_its_chapter_but_not_its_answer() {
     assert_eq!(visit.record().missed_questions(&LESSONS).iter().map(|it| it.2).collect::<Vec<_>>(), [question]);
     (0..2).for_each(|_| visit.play(Effect::Lesson(LessonMsg::Back)));
     assert!(visit.card().question.unwrap().starts_with("How many"));
-    assert_eq!(visit.page.school.course().unwrap().response(), Some(StudentResponse::Choice(2)));
+    assert_eq!(visit.page.lesson_player.course().unwrap().response(), Some(StudentResponse::Choice(2)));
 }
 
 #[test]
@@ -54,7 +53,7 @@ fn authored_answers_are_marked() {
             visit.play(answer(choice));
             visit.send(Effect::SkipBeats);
             assert_eq!(
-                visit.page.school.course().unwrap().outcome(),
+                visit.page.lesson_player.course().unwrap().outcome(),
                 (Some(StudentResponse::Choice(correct)), choice == correct)
             );
         }
@@ -102,7 +101,7 @@ fn a_leader_that_forgets_its_own_vote_elects_a_second_one() {
 fn wait(visit: &mut Visit) {
     let end_us = visit.page.playhead_us().map(|now_us| now_us + 10_000_000);
     while visit.page.playhead_us() < end_us && !visit.is_solved() {
-        visit.send(Effect::Playback(TimeMsg::Step { is_event: true }));
+        visit.send(Effect::Playback(PlaybackMsg::Step { is_event: true }));
     }
 }
 

@@ -1,7 +1,7 @@
 use super::Visit;
 use crate::app::shell::model::source::interface::Side;
 use crate::app::stage::node_table::view::width::TableWidth;
-use crate::app::stage::playback::model::player::TimeMsg;
+use crate::app::stage::playback::model::player::PlaybackMsg;
 use crate::app::stage::run::model::branch_message::BranchMsg;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::toolbar::{NodeTool, ToolbarMsg};
@@ -45,7 +45,7 @@ fn headline(visit: &Visit) -> String {
 }
 
 fn step(visit: &mut Visit) -> u64 {
-    visit.send(Effect::Playback(TimeMsg::Step { is_event: false }));
+    visit.send(Effect::Playback(PlaybackMsg::Step { is_event: false }));
     session(visit).position()
 }
 
@@ -159,7 +159,7 @@ fn one_step_covers_a_run_of_rejections_and_back_retraces_the_steps() {
         assert_eq!(session(&visit).length(), session(&visit).position());
         while let Some(stop) = stops.pop() {
             assert_eq!(session(&visit).position(), stop, "{family:?}");
-            visit.send(Effect::Playback(TimeMsg::Back { is_event: false }));
+            visit.send(Effect::Playback(PlaybackMsg::Back { is_event: false }));
         }
     }
 }

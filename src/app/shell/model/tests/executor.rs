@@ -6,7 +6,7 @@ use crate::app::panels::protocol_view::model::workspace::Arrangement;
 use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::model::places::{NavigationMsg, Place};
 use crate::app::stage::cluster::model::actions::Selected;
-use crate::app::stage::playback::model::player::TimeMsg;
+use crate::app::stage::playback::model::player::PlaybackMsg;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::protocol_view::{Pane, ProtocolMsg};
 use crate::app::stage::run::model::view_state::ViewMsg;
@@ -47,7 +47,7 @@ fn one_button_elects_a_node_and_back_and_a_link_return_to_each_press() {
         println!("node {node} is elected in {} presses", moments.len());
         assert_eq!(tab.page().session().unwrap().leader(), Some((node, 1)));
         while let Some(earlier_moment) = moments.pop() {
-            tab.send(Effect::Playback(TimeMsg::Back { is_event: false }));
+            tab.send(Effect::Playback(PlaybackMsg::Back { is_event: false }));
             assert_eq!(moment(&tab), earlier_moment);
         }
     }
@@ -56,12 +56,12 @@ fn one_button_elects_a_node_and_back_and_a_link_return_to_each_press() {
 #[test]
 fn the_list_stays_with_the_selected_node_until_another_is_chosen() {
     let mut tab = executor_tab(Family::PAPER);
-    tab.send(Effect::View(ViewMsg::Choose(Some(Selected::Node(ReplicaId(2))))));
+    tab.send(Effect::View(ViewMsg::Select(Some(Selected::Node(ReplicaId(2))))));
     assert_eq!(tab.page().protocol_view.task_node, Some(ReplicaId(2)));
     tab.send(Effect::ShowTasks(ReplicaId(3)));
     for _ in 0..10 {
         assert_eq!(tab.page().protocol_view.task_node, Some(ReplicaId(3)));
-        tab.send(Effect::Playback(TimeMsg::Step { is_event: true }));
+        tab.send(Effect::Playback(PlaybackMsg::Step { is_event: true }));
     }
 }
 
@@ -89,7 +89,7 @@ fn if_no_task_can_come_the_run_stays_and_the_page_says_why() {
 #[test]
 fn a_lesson_shows_its_own_panel_after_the_protocol_view_was_chosen() {
     let mut tab = BrowserTab::sandbox();
-    tab.send(Effect::View(ViewMsg::Closer));
+    tab.send(Effect::View(ViewMsg::ToggleProtocolView));
     tab.follow("?lesson=event-executor");
     assert_eq!(arrangement(&tab), Arrangement::Simple(Some(Pane::Executor)));
     tab.go(Place::Sandbox);
@@ -106,7 +106,7 @@ fn the_list_of_tasks_replaces_the_speech_bubble() {
     let has_bubble = |tab: &BrowserTab| tab.page().source().callout().is_some();
     let event = tab.page().session().unwrap().sim().campaign(ReplicaId(0)).unwrap();
     tab.send(Effect::perform([Command::RunNow { event }]));
-    tab.send(Effect::Playback(TimeMsg::Step { is_event: true }));
+    tab.send(Effect::Playback(PlaybackMsg::Step { is_event: true }));
     assert!(has_bubble(&tab));
     tab.send(Effect::Protocol(ProtocolMsg::Show(Pane::Executor)));
     assert!(!has_bubble(&tab));

@@ -90,7 +90,9 @@ fn an_action_and_a_note_are_described_wherever_steps_are() {
             }
         }
         assert!(export::mermaid(&session, action, action).contains("Note over n2: Node 2 now acknowledges"));
-        assert!(action_explanations(&session).iter().any(|need| need.act.starts_with("Node 2 now acknowledges")));
+        assert!(
+            action_explanations(&session).iter().any(|need| need.description.starts_with("Node 2 now acknowledges"))
+        );
     }
 }
 
@@ -99,7 +101,7 @@ fn the_protocol_view_follows_a_run_with_extensions_in_both_executor_modes() {
     for family in Family::ALL {
         let mut session = lost_write(family);
         let mut tab = Visit::at(&Origin::default(), &session.run().to_link());
-        tab.send(Effect::View(ViewMsg::Closer));
+        tab.send(Effect::View(ViewMsg::ToggleProtocolView));
         let mut mirror = Mirror::new(&session);
         for step in 0..=session.position() {
             session.seek(step);
@@ -115,7 +117,7 @@ fn every_event_of_a_run_with_slow_disks_is_listed_and_described() {
     for family in Family::ALL {
         let mut session = with_every_disk_action(family);
         let mut tab = Visit::at(&Origin::default(), &session.run().to_link());
-        tab.send(Effect::View(ViewMsg::Closer));
+        tab.send(Effect::View(ViewMsg::ToggleProtocolView));
         let (mut mirror, mut ends) = (Mirror::new(&session), 0);
         for step in 1..=session.position() {
             session.seek(step);

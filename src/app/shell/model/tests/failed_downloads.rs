@@ -31,7 +31,7 @@ fn the_address_is_kept_until_another_attempt_or_a_reload_succeeds() {
 
             tab.is_offline = false;
             try_again(&mut tab);
-            assert!(!tab.app.awaits_lesson() && tab.page().school.course().is_some(), "{url}");
+            assert!(!tab.app.awaits_lesson() && tab.page().lesson_player.course().is_some(), "{url}");
             assert_eq!(tab.page().notice, None);
         }
     }

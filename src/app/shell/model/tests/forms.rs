@@ -14,12 +14,12 @@ use crate::app::places::assignments::model::collect::CollectMsg;
 use crate::app::places::assignments::model::create::CreateMsg;
 use crate::app::places::assignments::model::solve::SolveMsg;
 use crate::app::places::assignments::model::state::AssignmentMsg;
-use crate::app::places::check_logs::model::state::{EXAMPLE, TraceMsg};
+use crate::app::places::check_logs::model::state::{CheckLogsMsg, EXAMPLE};
 use crate::app::places::lessons::model::message::ListMsg;
 use crate::app::places::practice::model::AnswerMsg;
 use crate::app::places::practice::model::draft::Edit;
 use crate::app::places::practice::model::state::PracticeMsg;
-use crate::app::places::what_if::model::find_violation::{HuntMsg, SearchOptions};
+use crate::app::places::what_if::model::find_violation::{FindViolationMsg, SearchOptions};
 use crate::app::places::what_if::model::form::ExperimentForm;
 use crate::app::places::what_if::model::state::{Tab, WhatIfMsg};
 use crate::app::shell::model::app::{App, AppMsg};
@@ -79,12 +79,12 @@ fn forms() -> Vec<Case> {
         (
             vec![show(Overlay::Share)],
             |text| Effect::View(ViewMsg::Ask(QuestionDraft { text, ..QuestionDraft::default() })).into(),
-            |app| app.page().look.asks.text.clone(),
+            |app| app.page().view_state.question_draft.text.clone(),
         ),
         (
-            vec![Effect::View(ViewMsg::Closer).into()],
-            |search| Effect::View(ViewMsg::Sieve(EventFilter { search, ..EventFilter::default() })).into(),
-            |app| app.page().look.sieve.search.clone(),
+            vec![Effect::View(ViewMsg::ToggleProtocolView).into()],
+            |search| Effect::View(ViewMsg::FilterHistory(EventFilter { search, ..EventFilter::default() })).into(),
+            |app| app.page().view_state.history_filter.search.clone(),
         ),
         (
             vec![show(Overlay::Screen(Screen::Lessons))],
@@ -99,18 +99,18 @@ fn forms() -> Vec<Case> {
         (
             vec![PageMsg::WhatIf(WhatIfMsg::Show(Tab::Search)).into()],
             |text| {
-                PageMsg::FindViolation(HuntMsg::Wish(SearchOptions {
-                    aim: text.parse().unwrap(),
+                PageMsg::FindViolation(FindViolationMsg::SetOptions(SearchOptions {
+                    condition_index: text.parse().unwrap(),
                     ..SearchOptions::default()
                 }))
                 .into()
             },
-            |app| format!("{:?}", (app.page().what_if.tab, app.page().hunting.wish)),
+            |app| format!("{:?}", (app.page().what_if.tab, app.page().violation_search.options)),
         ),
         (
-            vec![Effect::Runs(RunsMsg::Given(EXAMPLE.into())).into()],
-            |text| PageMsg::CheckLogs(TraceMsg::Find(text)).into(),
-            |app| app.page().traced.as_ref().unwrap().wanted.clone(),
+            vec![Effect::Runs(RunsMsg::OpenText(EXAMPLE.into())).into()],
+            |text| PageMsg::CheckLogs(CheckLogsMsg::Find(text)).into(),
+            |app| app.page().imported_logs.as_ref().unwrap().search_text.clone(),
         ),
         (
             vec![link("?practice=vote")],
@@ -178,7 +178,7 @@ fn every_form_keeps_its_content_when_the_user_returns_by_the_header_or_by_back()
                 let state = |tab: &BrowserTab| {
                     (
                         tab.page().current_place(),
-                        tab.page().look.overlay(),
+                        tab.page().view_state.overlay(),
                         tab.app.place_states().practice_page.clone(),
                         read(&tab.app),
                     )

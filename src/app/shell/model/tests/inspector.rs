@@ -8,7 +8,7 @@ use crate::app::panels::share::model::links::links;
 use crate::app::shell::model::message::PageMsg;
 use crate::app::stage::cluster::model::actions::{ClusterAction, Selected};
 use crate::app::stage::cluster::view::badges::badges;
-use crate::app::stage::playback::model::player::TimeMsg;
+use crate::app::stage::playback::model::player::PlaybackMsg;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::toolbar::{NodeTool, ToolbarMsg};
 use crate::app::stage::run::model::view_state::{QuestionDraft, ViewMsg};
@@ -124,7 +124,7 @@ fn the_deciding_vote_can_be_changed_after_going_back_to_its_step() {
     ];
     assert_eq!(visit.event_names(), names);
     let vote = visit.page.source().steps().unwrap().remove(5);
-    visit.send(Effect::Playback(TimeMsg::GoToStep(vote.position)));
+    visit.send(Effect::Playback(PlaybackMsg::GoToStep(vote.position)));
     assert_eq!(visit.event_names(), names, "the later steps stay");
     visit.send(Effect::Inspect(triggering_event(visit.page.session().unwrap().last_step()).unwrap()));
     for action in ["Rewind", "Drop"] {
@@ -161,7 +161,7 @@ fn the_primary_action_alone_completes_an_election_in_both_protocols() {
 #[test]
 fn a_timer_has_the_same_card() {
     let mut visit = Visit::new("");
-    visit.send(Effect::View(ViewMsg::Choose(Some(Selected::Node(ReplicaId(2))))));
+    visit.send(Effect::View(ViewMsg::Select(Some(Selected::Node(ReplicaId(2))))));
     visit.send(visit.inspection().timer_offer.unwrap().effect);
     assert_eq!(visit.inspection().primary_offer.unwrap().text, "Force timeout");
     visit.enter();

@@ -10,7 +10,7 @@ use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::model::shortcuts::{Key, Shortcut};
 use crate::app::stage::chapter::model::card::card;
 use crate::app::stage::chapter::model::content::Card;
-use crate::app::stage::playback::model::player::TimeMsg;
+use crate::app::stage::playback::model::player::PlaybackMsg;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::lesson_player::LessonMsg;
 use crate::app::stage::saved_runs::model::current::RunsMsg;
@@ -33,20 +33,20 @@ fn link(steps: impl Into<Vec<Step>>) -> String {
 
 impl BrowserTab {
     fn playing(&self) -> &Course {
-        self.page().school.course().unwrap()
+        self.page().lesson_player.course().unwrap()
     }
 
     fn slide(&self) -> Card {
         card(self.page().context(), &self.page().source().narration().unwrap())
             .unwrap()
-            .for_presentation(self.page().look.hides_prose)
+            .for_presentation(self.page().view_state.hides_prose)
     }
 
     /// Presses Page Down or Page Up, and again to get past an animation or beats.
     fn turn(&mut self, is_next: bool) {
         let key = AppMsg::Key(Key::Shortcut(Shortcut::Page(is_next)));
         self.send(key.clone());
-        while self.page().time.is_going() || is_next && self.page().school.unfinished_passage().is_some() {
+        while self.page().playback.is_active() || is_next && self.page().lesson_player.unfinished_passage().is_some() {
             self.send(key.clone());
         }
     }
@@ -152,7 +152,7 @@ fn the_agenda_leads_to_each_part_and_a_reload_stays_there() {
         link([chapters("write-done", 2, 4), note("My run"), chapters("log-repair", 3, 3), Step::of_lesson("figure-8")]);
     let file = Walkthrough::from_link(&url).unwrap().unwrap().to_file();
     let mut dropped = BrowserTab::sandbox();
-    dropped.send(Effect::Runs(RunsMsg::Given(file)));
+    dropped.send(Effect::Runs(RunsMsg::OpenText(file)));
     for mut tab in [BrowserTab::open(&url), dropped] {
         let title = |name| lesson_named(name).title.as_str();
         let expected =
@@ -160,7 +160,7 @@ fn the_agenda_leads_to_each_part_and_a_reload_stays_there() {
         assert_eq!(tab.playing().agenda().collect::<Vec<_>>(), expected);
         for (number, chapter) in [(4, None), (5, Some(("log-repair", 2))), (3, Some(("write-done", 3)))] {
             tab.send(Effect::GoToWalkthroughStep(number));
-            assert_eq!((tab.playing().chapter(), tab.page().look.is_close), (chapter, chapter.is_none()));
+            assert_eq!((tab.playing().chapter(), tab.page().view_state.is_protocol_view), (chapter, chapter.is_none()));
             let before = tab.screenful();
             tab.reload();
             assert_eq!(tab.screenful(), before);
@@ -205,7 +205,7 @@ fn the_own_steps_of_a_lecture_play_if_the_lessons_fail_to_load() {
     assert!(app.awaits_lesson());
     app.update(AppMsg::SkipLessons, 0);
     assert!(!app.awaits_lesson() && format!("{:?}", app.page().notice).contains("“timing”"));
-    assert_eq!(app.page().school.course().unwrap().words().says, "Start");
+    assert_eq!(app.page().lesson_player.course().unwrap().words().says, "Start");
 }
 
 #[test]
@@ -231,7 +231,7 @@ fn a_goal_can_be_solved_after_a_reload_or_skipped() {
     tab.send(time_out(3));
     tab.reload();
     assert_eq!(tab.slide().note.unwrap(), "No crashes");
-    tab.play(Effect::Playback(TimeMsg::PlayPause));
+    tab.play(Effect::Playback(PlaybackMsg::PlayPause));
     assert_eq!(tab.playing().stage(), Stage::Shown(StudentResponse::Did));
     tab.turn(true);
     assert!(tab.playing().has_task());
@@ -258,7 +258,7 @@ fn the_clicker_returns_to_the_lecture_after_an_action() {
     tab.send(Effect::SkipBeats);
     let before = tab.screenful();
     tab.crash(2);
-    assert!(tab.page().school.course().is_none());
+    assert!(tab.page().lesson_player.course().is_none());
     tab.turn(true);
     assert_eq!(tab.screenful(), before);
     tab.reload();

@@ -10,7 +10,7 @@ use crate::app::stage::chapter::model::card::card;
 use crate::app::stage::chapter::model::content::{Card, Verdict};
 use crate::app::stage::cluster::model::actions::{ClusterAction, Selected};
 use crate::app::stage::cluster::model::description::describe;
-use crate::app::stage::playback::model::player::TimeMsg;
+use crate::app::stage::playback::model::player::PlaybackMsg;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::lesson_player::{ChallengeMsg, LessonMsg};
 use crate::app::stage::run::model::toolbar::NodeTool::OnNode;
@@ -38,7 +38,7 @@ pub const fn node(number: u8) -> ReplicaId {
 }
 
 pub const fn restart(number: u8) -> PageMsg {
-    PageMsg::Effect(Effect::Act(ClusterAction::Start { node: node(number), is_wiped: false }))
+    PageMsg::Effect(Effect::Act(ClusterAction::Restart { node: node(number), is_wiped: false }))
 }
 
 pub const fn time_out(number: u8) -> PageMsg {
@@ -63,7 +63,7 @@ impl Visit {
     pub(super) fn play(&mut self, msg: impl Into<PageMsg>) {
         self.send(msg);
         for _ in 0..20_000 {
-            if !self.page.time.is_going() {
+            if !self.page.playback.is_active() {
                 return;
             }
             self.send(PageMsg::Tick(250.0));
@@ -84,7 +84,7 @@ impl Visit {
     }
 
     pub(super) fn stage(&self) -> Stage {
-        self.page.school.course().unwrap().stage()
+        self.page.lesson_player.course().unwrap().stage()
     }
 
     pub(super) fn is_solved(&self) -> bool {
@@ -110,8 +110,8 @@ fn every_challenge_is_solved_in_turns_and_not_by_play_alone() {
     let mut errors = Vec::new();
     for (name, challenge) in LESSONS.iter().filter_map(|lesson| Some((&lesson.name, lesson.challenge.as_ref()?))) {
         let mut visit = Visit::at_challenge(name);
-        visit.send(Effect::Playback(TimeMsg::Pace(crate::app::stage::playback::model::player::Pace::Fast)));
-        visit.play(Effect::Playback(TimeMsg::PlayPause));
+        visit.send(Effect::Playback(PlaybackMsg::Pace(crate::app::stage::playback::model::player::Pace::Fast)));
+        visit.play(Effect::Playback(PlaybackMsg::PlayPause));
         assert!(visit.failure().is_some() && !visit.card().text.is_empty(), "{name}");
 
         visit.play(Effect::Challenge(ChallengeMsg::Retry));
@@ -124,7 +124,7 @@ fn every_challenge_is_solved_in_turns_and_not_by_play_alone() {
         for plan in challenge.solution.iter().map(|&index| plans[index]) {
             // The student waits only where the solution waits for more than a turn.
             while plan.at_us > last_us + challenge.turn_ms * 1_000 && visit.page.playhead_us() < Some(plan.at_us) {
-                visit.send(Effect::Playback(TimeMsg::Step { is_event: true }));
+                visit.send(Effect::Playback(PlaybackMsg::Step { is_event: true }));
             }
             last_us = plan.at_us;
             if !visit.is_solved() {
@@ -179,7 +179,7 @@ fn the_other_solutions_that_the_hints_name_count_too() {
 }
 
 pub fn isolate(number: u8) -> PageMsg {
-    PageMsg::Effect(Effect::Act(ClusterAction::CutOff { nodes: ReplicaSet::only(node(number)), with_client: false }))
+    PageMsg::Effect(Effect::Act(ClusterAction::Partition { nodes: ReplicaSet::only(node(number)), with_client: false }))
 }
 
 #[test]
@@ -188,7 +188,7 @@ fn a_failure_says_why_and_lasts_until_it_is_undone() {
     visit.play(Effect::Act(ClusterAction::WriteHere(node(1))));
     assert_eq!(visit.card().text.plain(&[]), "A fourth node has stored the entry.");
     // The condition of that failure no longer holds once all five nodes have the entry.
-    (0..10).for_each(|_| visit.play(Effect::Playback(TimeMsg::Step { is_event: true })));
+    (0..10).for_each(|_| visit.play(Effect::Playback(PlaybackMsg::Step { is_event: true })));
     visit.play(isolate(2));
     assert_eq!((visit.failure(), visit.page.session().unwrap().sim().is_whole()), (Some(Outcome::Failed(0)), true));
     visit.play(Effect::Branches(crate::app::stage::run::model::branch_message::BranchMsg::Undo));
@@ -224,9 +224,9 @@ fn only_the_allowed_actions_are_offered_and_accepted() {
     visit.play(Effect::Schedule(Some(5_000_000)));
     visit.play(restart(4));
     assert!(visit.page.session().unwrap().scheduled().is_empty());
-    visit.play(Effect::Playback(TimeMsg::GoToStep(1)));
+    visit.play(Effect::Playback(PlaybackMsg::GoToStep(1)));
     visit.play(restart(2));
-    visit.play(Effect::Playback(TimeMsg::GoToStep(4)));
+    visit.play(Effect::Playback(PlaybackMsg::GoToStep(4)));
     assert_eq!(visit.page.session().unwrap().digests(), before);
     visit.play(restart(4));
     assert_eq!(visit.card().limits_text.unwrap(), "2 actions and 50 s left");
@@ -327,7 +327,7 @@ fn a_wrong_answer_is_explained_and_offered_again_in_another_variant() {
     let (question, reason) = visit.card().answered_question.zip(visit.card().correction).unwrap();
     assert!(question.starts_with("How many nodes") && reason.starts_with("You said “one”. One node is not enough"));
     let [.., result] = crate::app::panels::share::model::links::lesson(
-        visit.page.school.course().unwrap(),
+        visit.page.lesson_player.course().unwrap(),
         visit.page.session().unwrap(),
         "/",
     );
@@ -351,7 +351,7 @@ fn a_choice_between_nodes_or_entries_can_be_selected_in_the_picture() {
     ] {
         let mut visit = Visit::new("");
         visit.open_question(name, chapter, 0);
-        visit.answer(Effect::View(ViewMsg::Choose(Some(selected))));
+        visit.answer(Effect::View(ViewMsg::Select(Some(selected))));
         assert_eq!(visit.stage(), Stage::Shown(response), "{name}");
     }
 }
@@ -364,7 +364,7 @@ fn a_write_can_be_selected_by_a_message_that_carries_it() {
             visit.open_question("two-leaders", 1, variant);
             let (key, _) = visit.page.session().unwrap().sim().flights().find(|(key, _)| key.to == node(to)).unwrap();
             let message = Selected::Message((key.from, key.to, key.number, false));
-            visit.answer(Effect::View(ViewMsg::Choose(Some(message))));
+            visit.answer(Effect::View(ViewMsg::Select(Some(message))));
             assert_eq!(visit.stage(), Stage::Shown(StudentResponse::Choice(choice)));
         }
     }
@@ -377,12 +377,12 @@ fn a_shared_run_can_carry_a_goal() {
     assert!(route.to_url("/").starts_with("/?goal=elect-3&view=protocol#1."));
     let mut visit = Visit::new(&Run::newcomer().to_link());
     visit.send(PageMsg::StartGoal("elect-9".into()));
-    assert!(visit.page.school.course().is_none() && visit.page.notice.is_some());
+    assert!(visit.page.lesson_player.course().is_none() && visit.page.notice.is_some());
     visit.send(PageMsg::StartGoal("elect-3".into()));
     assert_eq!(visit.card().question.unwrap(), "Make node 3 the leader.");
     visit.send(time_out(3));
     assert!(!visit.is_solved());
-    visit.play(Effect::Playback(TimeMsg::PlayPause));
+    visit.play(Effect::Playback(PlaybackMsg::PlayPause));
     assert!(visit.is_solved() && visit.record() == StudentRecord::default());
 }
 

@@ -6,7 +6,7 @@ use crate::app::panels::share::model::targets::{ENDING_FIELD, TARGET_FIELD};
 use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::model::slide::Slide;
 use crate::app::stage::cluster::model::actions::ClusterAction;
-use crate::app::stage::playback::model::player::TimeMsg;
+use crate::app::stage::playback::model::player::PlaybackMsg;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::steps::view::recap::recap;
 use crate::raft::{Family, ReplicaId, RoleKind};
@@ -63,7 +63,7 @@ fn every_frame_of_a_video_asks_the_question() {
         let slide = Slide::of(tab.page()).unwrap();
         assert_eq!((slide.text.headline.as_str(), slide.text.body.as_str()), ("What happens?", ""));
         assert!(slide.callout.is_none() && slide.request_receipt.is_none());
-        tab.send(Effect::Playback(TimeMsg::GoToStep(position)));
+        tab.send(Effect::Playback(PlaybackMsg::GoToStep(position)));
     }
 }
 

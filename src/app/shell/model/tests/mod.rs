@@ -52,7 +52,7 @@ mod why;
 use super::message::PageMsg;
 use crate::app::common::model::test_storage::Storage;
 use crate::app::panels::documents::model::history::Direction;
-use crate::app::places::check_logs::model::state::{EXAMPLE, TraceMsg};
+use crate::app::places::check_logs::model::state::{CheckLogsMsg, EXAMPLE};
 use crate::app::places::what_if::model::form::ExperimentForm;
 use crate::app::places::what_if::model::state::{Tab, WhatIfMsg, WorkerActivity};
 use crate::app::stage::run::model::effect::{Effect, Redraw};
@@ -80,8 +80,8 @@ fn no_message_changes_the_run_behind_an_imported_log() {
     let mut visit = Visit::new("");
     visit.send(Effect::perform([Command::Pause { replica: ReplicaId(0) }]));
     let before = visit.page.session().unwrap().digests();
-    visit.send(Effect::Runs(RunsMsg::Given(EXAMPLE.to_owned())));
-    assert!(visit.page.traced.is_some());
+    visit.send(Effect::Runs(RunsMsg::OpenText(EXAMPLE.to_owned())));
+    assert!(visit.page.imported_logs.is_some());
     for msg in [
         PageMsg::WhatIf(WhatIfMsg::StartUnchanged),
         Effect::Show(Overlay::STATE_EDITOR).into(),
@@ -90,8 +90,8 @@ fn no_message_changes_the_run_behind_an_imported_log() {
     ] {
         assert_eq!(visit.send(msg.clone()), Redraw::Nothing, "{msg:?}");
     }
-    visit.send(PageMsg::CheckLogs(TraceMsg::Close));
-    assert_eq!((visit.page.session().unwrap().digests(), visit.page.look.overlay()), (before, Overlay::None));
+    visit.send(PageMsg::CheckLogs(CheckLogsMsg::Close));
+    assert_eq!((visit.page.session().unwrap().digests(), visit.page.view_state.overlay()), (before, Overlay::None));
 }
 
 #[test]
@@ -99,7 +99,7 @@ fn a_guessed_encoding_is_named_unless_the_file_was_refused() {
     let warning = Notice::Failed(serde_json::from_str(r#"{"reason":"guessed-encoding","detail":"GBK"}"#).unwrap());
     for (file, opens) in [(r#"{"format":1,"protocol":{"classic":{}}}"#, true), (r#"{"format":1}"#, false)] {
         let mut visit = Visit::new("");
-        visit.send(Effect::Runs(RunsMsg::Given(file.to_owned())));
+        visit.send(Effect::Runs(RunsMsg::OpenText(file.to_owned())));
         visit.send(Effect::Notify(warning.clone()));
         assert_eq!(visit.page.notice.unwrap() == warning, opens);
     }
@@ -121,7 +121,7 @@ fn a_crash_of_the_worker_is_shown_by_the_feature_that_started_it() {
     visit.start_experiment();
     visit.send(PageMsg::WorkerReport(String::new(), 0.0));
     assert!(visit.page.what_if.error.is_some());
-    assert_eq!(visit.page.hunting.progress, Default::default());
+    assert_eq!(visit.page.violation_search.progress, Default::default());
 }
 
 #[test]

@@ -51,17 +51,19 @@ fn faults_in(lesson: &Lesson, variant: usize, find_fault: impl Fn(&Page) -> Opti
         let choices = (0..trial_count).map(StudentResponse::Choice);
         for response in choices.chain((trial_count == 0).then_some(StudentResponse::ShowMe)) {
             let mut visit = Visit::new("");
-            visit.page.look.has_reduced_motion = true;
+            visit.page.view_state.has_reduced_motion = true;
             visit.send(PageMsg::BeginLesson(
                 Box::new(lesson.clone()),
                 LessonStart { chapter, variant, has_class: false },
             ));
-            while let Some(course) = visit.page.school.course().filter(|course| course.chapter_index() == chapter) {
+            while let Some(course) =
+                visit.page.lesson_player.course().filter(|course| course.chapter_index() == chapter)
+            {
                 let sentence =
-                    visit.page.school.passage().and_then(|passage| passage.texts().pop()).unwrap_or_default();
+                    visit.page.lesson_player.passage().and_then(|passage| passage.texts().pop()).unwrap_or_default();
                 let place = format!("{} {}, variant {variant}, “{sentence}”", lesson.name, chapter + 1);
                 faults.extend(find_fault(&visit.page).map(|fault| format!("{place}: {fault}")));
-                if visit.page.school.unfinished_passage().is_some() {
+                if visit.page.lesson_player.unfinished_passage().is_some() {
                     visit.send(Effect::Lesson(LessonMsg::Next));
                 } else if course.can_reveal() && !course.is_open_ended() {
                     visit.play(Effect::Lesson(LessonMsg::Guess(response)));
@@ -103,7 +105,7 @@ const fn expected_mark(kind: MessageKind) -> &'static [MarkKind] {
 fn only_the_named_message_has_a_label_and_it_has_all_its_fields() {
     assert_at_every_beat(|page| {
         let beat = page.context().reached_beat()?;
-        let Some((_, narrated)) = &page.school.narrated else {
+        let Some((_, narrated)) = &page.lesson_player.narrated else {
             return beat.message().map(|_| "not narrated".to_owned());
         };
         let (_, Arrows { mut arrows, .. }) = picture(page);

@@ -5,14 +5,14 @@ use crate::app::panels::walkthrough::model::editor::AuthorMsg;
 use crate::app::shell::model::app::AppMsg;
 use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::model::shortcuts::{Key, Shortcut};
-use crate::app::stage::playback::model::player::TimeMsg;
+use crate::app::stage::playback::model::player::PlaybackMsg;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::saved_runs::model::current::RunsMsg;
 use crate::app::stage::saved_runs::model::store;
 use crate::text::{Failure, Notice};
 
-const STEP: AppMsg = AppMsg::Key(Key::Playback(TimeMsg::Step { is_event: false }));
-const STEP_BACK: AppMsg = AppMsg::Key(Key::Playback(TimeMsg::Back { is_event: true }));
+const STEP: AppMsg = AppMsg::Key(Key::Playback(PlaybackMsg::Step { is_event: false }));
+const STEP_BACK: AppMsg = AppMsg::Key(Key::Playback(PlaybackMsg::Back { is_event: true }));
 
 fn with_two_branches() -> BrowserTab {
     let mut tab = BrowserTab::sandbox();
@@ -95,9 +95,9 @@ fn a_reload_keeps_the_beat() {
         tab.app.set_reduced_motion(true);
         tab.is_hurried = true;
         tab.send(AppMsg::Key(Key::Shortcut(Shortcut::Page(true))));
-        let (beat, moment) = (tab.page().school.beat_parameter().unwrap(), tab.moment());
+        let (beat, moment) = (tab.page().lesson_player.beat_parameter().unwrap(), tab.moment());
         tab.reload();
-        assert_eq!((tab.page().school.beat_parameter(), tab.moment()), (Some(beat), moment));
+        assert_eq!((tab.page().lesson_player.beat_parameter(), tab.moment()), (Some(beat), moment));
     }
 }
 

@@ -2,8 +2,8 @@
 
 use crate::app::common::model::route::Screen;
 use crate::app::common::model::test_storage::{Origin, Storage};
-use crate::app::places::check_logs::model::state::TraceMsg;
-use crate::app::places::what_if::model::find_violation::{HuntMsg, SearchOptions};
+use crate::app::places::check_logs::model::state::CheckLogsMsg;
+use crate::app::places::what_if::model::find_violation::{FindViolationMsg, SearchOptions};
 use crate::app::places::what_if::view::needs::action_explanations;
 use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::model::page::Page;
@@ -12,7 +12,7 @@ use crate::app::shell::model::tests::lessons::LESSONS;
 use crate::app::shell::model::tests::visit::begin_run;
 use crate::app::stage::cluster::model::actions::{ClusterAction, Selected};
 use crate::app::stage::narration::view::summary::narration;
-use crate::app::stage::playback::model::player::{Pace, TimeMsg};
+use crate::app::stage::playback::model::player::{Pace, PlaybackMsg};
 use crate::app::stage::run::model::branch_message::BranchMsg;
 use crate::app::stage::run::model::effect::{Effect, Redraw};
 use crate::app::stage::run::model::lesson_player::LessonMsg;
@@ -47,9 +47,9 @@ fn leader(page: &Page) -> Option<ReplicaId> {
 
 fn elected() -> Visit {
     let mut visit = Visit::new("");
-    visit.send(Effect::Playback(TimeMsg::PlayPause));
+    visit.send(Effect::Playback(PlaybackMsg::PlayPause));
     visit.tick_until("a leader", |page| leader(page).is_some());
-    visit.send(Effect::Playback(TimeMsg::PlayPause));
+    visit.send(Effect::Playback(PlaybackMsg::PlayPause));
     visit
 }
 
@@ -69,7 +69,7 @@ fn a_storage_failure_is_reported_once() {
     visit.send(Effect::Act(ClusterAction::Crash(ReplicaId(1))));
     visit.send(PageMsg::Unload);
     assert_eq!(visit.page.notice, Some(Notice::NotKept));
-    visit.send(Effect::Playback(TimeMsg::Step { is_event: true }));
+    visit.send(Effect::Playback(PlaybackMsg::Step { is_event: true }));
     visit.send(PageMsg::Unload);
     assert_eq!(visit.page.notice, None);
 }
@@ -78,13 +78,13 @@ fn a_storage_failure_is_reported_once() {
 fn opening_another_link_resets_playback_the_notice_and_the_panel() {
     let other = Run::newcomer().at_start(9).to_link();
     let mut visit = Visit::new(&other);
-    visit.send(Effect::Playback(TimeMsg::Pace(Pace::Fast)));
-    visit.send(Effect::Playback(TimeMsg::PlayPause));
+    visit.send(Effect::Playback(PlaybackMsg::Pace(Pace::Fast)));
+    visit.send(Effect::Playback(PlaybackMsg::PlayPause));
     visit.send(Effect::Notify(Notice::NothingLeft));
     visit.send(Effect::Toggle(Overlay::Branches));
     visit.send(Effect::Runs(RunsMsg::Address(Run::newcomer().to_link())));
-    assert_eq!((visit.page.time.pace(), visit.page.time.is_going()), (Pace::Flowing, false));
-    assert_eq!((visit.page.notice.clone(), visit.page.look.overlay()), (None, Overlay::None));
+    assert_eq!((visit.page.playback.pace(), visit.page.playback.is_active()), (Pace::Flowing, false));
+    assert_eq!((visit.page.notice.clone(), visit.page.view_state.overlay()), (None, Overlay::None));
 }
 
 #[test]
@@ -106,11 +106,11 @@ fn a_linked_run_is_saved_only_after_an_action_and_the_users_own_run_is_kept() {
 fn an_invalid_link_shows_only_its_error_and_an_invalid_file_changes_nothing() {
     let mut visit = elected();
     let own = moment(&visit.page);
-    visit.send(Effect::Runs(RunsMsg::Given("{".into())));
+    visit.send(Effect::Runs(RunsMsg::OpenText("{".into())));
     assert!(matches!(visit.page.notice, Some(Notice::CannotOpen(_))));
     assert_eq!(moment(&visit.page), own);
     visit.send(Effect::Runs(RunsMsg::Address("1.AAAA".into())));
-    assert!(matches!(visit.page.runs.run(), current::Run::Bad(_)) && visit.page.session().is_none());
+    assert!(matches!(visit.page.runs.current(), current::CurrentRun::InvalidLink(_)) && visit.page.session().is_none());
     visit.send(Effect::Runs(RunsMsg::Back));
     assert_eq!(moment(&visit.page), own);
 }
@@ -119,9 +119,9 @@ fn an_invalid_link_shows_only_its_error_and_an_invalid_file_changes_nothing() {
 fn playback_pauses_while_a_menu_is_open_and_resumes_after_an_action() {
     let mut visit = elected();
     let leader = leader(&visit.page).expect("just elected");
-    visit.send(Effect::Playback(TimeMsg::PlayPause));
+    visit.send(Effect::Playback(PlaybackMsg::PlayPause));
     assert!(visit.page.is_moving());
-    visit.send(Effect::View(ViewMsg::Choose(Some(Selected::Node(leader)))));
+    visit.send(Effect::View(ViewMsg::Select(Some(Selected::Node(leader)))));
     assert!(!visit.page.is_moving());
     assert_eq!(visit.send(PageMsg::Tick(16.0)), Redraw::Nothing);
     visit.send(Effect::Act(ClusterAction::Crash(leader)));
@@ -133,19 +133,19 @@ fn playback_pauses_while_a_menu_is_open_and_resumes_after_an_action() {
 fn an_action_in_the_past_keeps_the_old_branch_and_switching_returns_to_it() {
     let mut visit = elected();
     let own = moment(&visit.page);
-    visit.send(Effect::Playback(TimeMsg::GoToStep(2)));
+    visit.send(Effect::Playback(PlaybackMsg::GoToStep(2)));
     visit.send(Effect::Act(ClusterAction::Crash(ReplicaId(0))));
     let Some(Notice::OtherFuture(before)) = visit.page.notice else { panic!("{:?}", visit.page.notice) };
     assert_eq!(visit.page.session().map(|session| session.branches().len()), Some(2));
     visit.send(Effect::Branches(BranchMsg::Switch(before)));
-    visit.send(Effect::Playback(TimeMsg::GoToStep(u64::MAX)));
+    visit.send(Effect::Playback(PlaybackMsg::GoToStep(u64::MAX)));
     assert_eq!(moment(&visit.page), own);
 }
 
 #[test]
 fn reconnecting_each_isolated_node_heals_the_partition() {
     let mut visit = elected();
-    let cut = ClusterAction::CutOff { nodes: [1, 2].map(ReplicaId).into_iter().collect(), with_client: true };
+    let cut = ClusterAction::Partition { nodes: [1, 2].map(ReplicaId).into_iter().collect(), with_client: true };
     visit.send(Effect::Act(cut));
     let groups = visit.page.session().expect("a run").sim().groups();
     let [home, away] = [0, 1].map(|node| groups.of(ReplicaId(node)));
@@ -163,7 +163,7 @@ fn reconnecting_each_isolated_node_heals_the_partition() {
 fn each_side_that_a_node_can_join_has_its_own_key() {
     let mut visit = elected();
     for node in [1, 2].map(ReplicaId) {
-        let isolate = ClusterAction::CutOff { nodes: ReplicaSet::only(node), with_client: false };
+        let isolate = ClusterAction::Partition { nodes: ReplicaSet::only(node), with_client: false };
         visit.send(Effect::Act(isolate));
     }
     let rows = possible_actions(visit.session(), Selected::Node(ReplicaId(1)));
@@ -199,37 +199,43 @@ fn a_run_too_large_for_a_link_does_not_replace_the_saved_run() {
 fn a_hunt_finds_the_violation_of_a_disabled_rule_and_explains_each_action() {
     let mut visit = Visit::new("");
     visit.send(Effect::Toggle(Overlay::Screen(Screen::WhatIf)));
-    let wish = SearchOptions { off: Some("one_vote"), ..SearchOptions::default() };
-    visit.send(PageMsg::FindViolation(HuntMsg::Wish(wish)));
-    visit.send(PageMsg::FindViolation(HuntMsg::Go(1, 0.0)));
-    assert!(visit.page.hunting.is_going());
+    let wish = SearchOptions { rule_change: Some("one_vote"), ..SearchOptions::default() };
+    visit.send(PageMsg::FindViolation(FindViolationMsg::SetOptions(wish)));
+    visit.send(PageMsg::FindViolation(FindViolationMsg::Start(1, 0.0)));
+    assert!(visit.page.violation_search.is_running());
     visit.run_worker();
-    assert!(!visit.page.hunting.is_going());
-    let counterexample = visit.page.hunting.catch.clone().expect("two leaders in one term");
-    assert!(counterexample.says.contains("two leaders"), "{}", counterexample.says);
-    assert!(counterexample.acts < 10, "{counterexample:?}");
-    visit.send(Effect::Runs(RunsMsg::Given(counterexample.run)));
+    assert!(!visit.page.violation_search.is_running());
+    let counterexample = visit.page.violation_search.counterexample.clone().expect("two leaders in one term");
+    assert!(counterexample.description.contains("two leaders"), "{}", counterexample.description);
+    assert!(counterexample.action_count < 10, "{counterexample:?}");
+    visit.send(Effect::Runs(RunsMsg::OpenText(counterexample.link)));
     let session = visit.page.session().expect("the run that was found");
     assert_eq!(session.sim().violations()[0].property, Property::ElectionSafety);
-    assert_eq!(action_explanations(session).len(), counterexample.acts);
+    assert_eq!(action_explanations(session).len(), counterexample.action_count);
 }
 
 #[test]
 fn a_hunt_ends_when_it_is_stopped_or_its_panel_or_tab_is_hidden() {
     let mut visit = Visit::new("");
     let ends = [
-        PageMsg::FindViolation(HuntMsg::Stop),
+        PageMsg::FindViolation(FindViolationMsg::Stop),
         Effect::Toggle(Overlay::Screen(Screen::WhatIf)).into(),
         PageMsg::TabHidden(true),
     ];
     for end in ends {
         visit.send(PageMsg::TabHidden(false));
         visit.send(Effect::Toggle(Overlay::Screen(Screen::WhatIf)));
-        visit.send(PageMsg::FindViolation(HuntMsg::Go(1, 0.0)));
-        assert!(visit.page.hunting.is_going() && !visit.browser.worker_task.borrow().is_empty(), "before {end:?}");
+        visit.send(PageMsg::FindViolation(FindViolationMsg::Start(1, 0.0)));
+        assert!(
+            visit.page.violation_search.is_running() && !visit.browser.worker_task.borrow().is_empty(),
+            "before {end:?}"
+        );
         visit.send(end.clone());
-        assert!(!visit.page.hunting.is_going() && visit.browser.worker_task.borrow().is_empty(), "after {end:?}");
-        visit.page.look.close();
+        assert!(
+            !visit.page.violation_search.is_running() && visit.browser.worker_task.borrow().is_empty(),
+            "after {end:?}"
+        );
+        visit.page.view_state.close();
     }
 }
 
@@ -238,21 +244,21 @@ fn actions_do_not_change_the_run_while_an_imported_log_is_open() {
     let mut visit = elected();
     let own = moment(&visit.page);
     let log = "{\"node\":1,\"term\":1}\n{\"node\":2,\"term\":1}";
-    visit.send(Effect::Runs(RunsMsg::Given(log.into())));
-    assert!(visit.page.traced.is_some() && visit.page.session().is_none());
+    visit.send(Effect::Runs(RunsMsg::OpenText(log.into())));
+    assert!(visit.page.imported_logs.is_some() && visit.page.session().is_none());
     for msg in [
         Effect::Branches(BranchMsg::Undo),
         Effect::Act(ClusterAction::Crash(ReplicaId(0))),
-        Effect::Playback(TimeMsg::GoTo(0)),
+        Effect::Playback(PlaybackMsg::GoTo(0)),
     ] {
         visit.send(msg);
     }
-    visit.send(PageMsg::CheckLogs(TraceMsg::Close));
+    visit.send(PageMsg::CheckLogs(CheckLogsMsg::Close));
     assert_eq!(moment(&visit.page), own);
     // A run that is wrong somewhere is no log, whatever stands before it.
-    visit.send(Effect::Runs(RunsMsg::Given("\n{\n  \"format\": 1,\n  \"protocl\": 2\n}".into())));
+    visit.send(Effect::Runs(RunsMsg::OpenText("\n{\n  \"format\": 1,\n  \"protocl\": 2\n}".into())));
     assert!(
-        visit.page.traced.is_none() && matches!(visit.page.notice, Some(Notice::CannotOpen(_))),
+        visit.page.imported_logs.is_none() && matches!(visit.page.notice, Some(Notice::CannotOpen(_))),
         "{:?}",
         visit.page.notice
     );
@@ -263,16 +269,17 @@ fn actions_do_not_change_the_run_while_an_imported_log_is_open() {
 fn play_continues_a_lesson_to_its_next_chapter() {
     let mut visit = Visit::new("");
     visit.open_question("two-leaders", 0, 0);
-    let at = |page: &Page| page.school.course().map(|course| (course.place().0, course.stage(), course.outcome()));
+    let at =
+        |page: &Page| page.lesson_player.course().map(|course| (course.place().0, course.stage(), course.outcome()));
     visit.send(Effect::Lesson(LessonMsg::Guess(StudentResponse::Choice(2))));
     visit.finish_reading();
     let two = StudentResponse::Choice(2);
     assert_eq!(at(&visit.page), Some((0, Stage::Shown(two), (Some(two), true))));
-    visit.send(Effect::Playback(TimeMsg::Step { is_event: false }));
-    visit.tick_until("the next moment", |page| !page.time.is_going());
+    visit.send(Effect::Playback(PlaybackMsg::Step { is_event: false }));
+    visit.tick_until("the next moment", |page| !page.playback.is_active());
     assert_eq!(at(&visit.page), Some((0, Stage::Shown(two), (Some(two), true))), "the answer stays while time goes on");
-    visit.send(Effect::Playback(TimeMsg::PlayPause));
-    visit.tick_until("the next chapter", |page| !page.time.is_going());
+    visit.send(Effect::Playback(PlaybackMsg::PlayPause));
+    visit.tick_until("the next chapter", |page| !page.playback.is_active());
     assert_eq!(at(&visit.page).map(|it| (it.0, it.1)), Some((1, Stage::Told)));
 }
 
@@ -283,13 +290,14 @@ fn play_after_a_pause_leads_to_the_same_chapter() {
     visit.open_question("two-leaders", 0, 0);
     visit.send(Effect::Lesson(LessonMsg::Guess(StudentResponse::Choice(2))));
     visit.finish_reading();
-    visit.send(Effect::Playback(TimeMsg::PlayPause));
-    assert!(visit.page.time.is_going() && visit.course().chapter_index() == 1);
-    visit.send(Effect::Playback(TimeMsg::PlayPause));
-    assert!(!visit.page.time.is_going(), "it is paused on the way");
-    visit.send(Effect::Playback(TimeMsg::PlayPause));
-    visit.tick_until("the next chapter", |page| !page.time.is_going());
-    let at = visit.page.school.course().map(|course| (course.place().0, course.stage()));
+    visit.send(Effect::Lesson(LessonMsg::Next));
+    visit.send(Effect::Playback(PlaybackMsg::PlayPause));
+    assert!(visit.page.playback.is_active() && visit.course().chapter_index() == 1);
+    visit.send(Effect::Playback(PlaybackMsg::PlayPause));
+    assert!(!visit.page.playback.is_active(), "it is paused on the way");
+    visit.send(Effect::Playback(PlaybackMsg::PlayPause));
+    visit.tick_until("the next chapter", |page| !page.playback.is_active());
+    let at = visit.page.lesson_player.course().map(|course| (course.place().0, course.stage()));
     assert_eq!(at, Some((1, Stage::Told)));
 }
 
@@ -305,13 +313,13 @@ fn leaving_a_lesson_discards_its_remaining_scripted_actions() {
 #[test]
 fn a_notice_stays_until_the_next_user_input() {
     let mut visit = elected();
-    visit.send(Effect::Playback(TimeMsg::PlayPause));
+    visit.send(Effect::Playback(PlaybackMsg::PlayPause));
     visit.send(Effect::Notify(Notice::WasHidden));
     let position = visit.page.session().expect("a run").position();
     visit
         .tick_until("ten events more", |page| page.session().is_some_and(|session| session.position() > position + 10));
     assert_eq!(visit.page.notice, Some(Notice::WasHidden));
-    visit.send(Effect::Playback(TimeMsg::PlayPause));
+    visit.send(Effect::Playback(PlaybackMsg::PlayPause));
     assert_eq!(visit.page.notice, None);
 }
 
@@ -320,10 +328,10 @@ fn a_notice_stays_until_the_next_user_input() {
 fn after_a_partition_heals_the_narration_names_the_entries_that_the_old_leader_discards() {
     let mut visit = elected();
     let old = leader(&visit.page).expect("a leader");
-    let alone = ClusterAction::CutOff { nodes: ReplicaSet::only(old), with_client: false };
+    let alone = ClusterAction::Partition { nodes: ReplicaSet::only(old), with_client: false };
     visit.send(Effect::Act(alone));
     visit.send(Effect::Act(ClusterAction::WriteHere(old)));
-    visit.send(Effect::Playback(TimeMsg::PlayPause));
+    visit.send(Effect::Playback(PlaybackMsg::PlayPause));
     visit.tick_until("another leader", |page| leader(page).is_some_and(|id| id != old));
     let new = leader(&visit.page).expect("a leader");
     visit.send(Effect::Act(ClusterAction::WriteHere(new)));
@@ -347,7 +355,7 @@ fn a_played_lesson_shows_the_answers_that_its_runs_produce() {
         let name = &lesson.name;
         let mut visit = Visit::with(&origin);
         visit.start_lesson(name, LessonStart::default());
-        while let Some(course) = visit.page.school.course() {
+        while let Some(course) = visit.page.lesson_player.course() {
             let chapter = course.place().0;
             let shows_answer = matches!(course.stage(), Stage::Shown(_)) && !course.is_at_follow_up();
             if shows_answer && let Some(truth) = course.answer(chapter) {
@@ -355,7 +363,9 @@ fn a_played_lesson_shows_the_answers_that_its_runs_produce() {
                 answers += 1;
             }
             visit.send(Effect::Lesson(LessonMsg::Next));
-            visit.tick_until("the end of the chapter", |page| page.school.course().is_none() || !page.time.is_going());
+            visit.tick_until("the end of the chapter", |page| {
+                page.lesson_player.course().is_none() || !page.playback.is_active()
+            });
         }
     }
     assert!(answers > if is_quick() { 5 } else { 40 }, "{answers} answers");
@@ -367,11 +377,11 @@ fn a_new_cluster_does_not_offer_the_previous_lesson_for_sharing() {
     let mut visit = Visit::new("");
     visit.open_question("two-leaders", 0, 0);
     visit.send(Effect::Lesson(LessonMsg::Leave));
-    assert!(visit.page.school.latest().is_some(), "its run is still there");
+    assert!(visit.page.lesson_player.latest().is_some(), "its run is still there");
     visit.send(begin_run(Run::newcomer()));
-    assert!(visit.page.school.latest().is_none() && visit.page.school.has_left());
+    assert!(visit.page.lesson_player.latest().is_none() && visit.page.lesson_player.has_left());
     visit.send(Effect::Lesson(LessonMsg::Resume));
-    assert!(visit.page.school.latest().is_some());
+    assert!(visit.page.lesson_player.latest().is_some());
 }
 
 /// Whoever does not see the fuses and the water hears of them, under the names that the nodes have.
@@ -384,7 +394,7 @@ fn a_nodes_hint_states_its_election_timeout_and_its_side_of_a_partition() {
     let hint = |page: &Page, place: usize| page.scene.as_ref().expect("a stage").nodes[place].hint.clone();
     let patience = hint(&visit.page, 0);
     assert!(patience.starts_with("times out at ") && patience.ends_with(" s"), "{patience}");
-    let alone = ClusterAction::CutOff { nodes: ReplicaSet::only(ReplicaId(0)), with_client: false };
+    let alone = ClusterAction::Partition { nodes: ReplicaSet::only(ReplicaId(0)), with_client: false };
     visit.send(Effect::Act(alone));
     assert_eq!(hint(&visit.page, 0), format!("{patience}, partition side: Ada"));
     assert!(hint(&visit.page, 1).ends_with(", partition side: Bo, Cy"), "{}", hint(&visit.page, 1));

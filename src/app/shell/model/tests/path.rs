@@ -13,7 +13,7 @@ use crate::app::stage::chapter::model::outline::{LineState, current_text, outlin
 use crate::app::stage::cluster::model::actions::{ClusterAction, Selected};
 use crate::app::stage::cluster::view::clients::NamedClient;
 use crate::app::stage::node_table::view::columns::LogSpace;
-use crate::app::stage::playback::model::player::TimeMsg;
+use crate::app::stage::playback::model::player::PlaybackMsg;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::lesson_player::{ChallengeMsg, LessonMsg};
 use crate::app::stage::run::model::view_state::ViewMsg;
@@ -63,7 +63,7 @@ impl Visit {
     }
 
     fn select(&mut self, numbers: &[u8]) {
-        numbers.iter().for_each(|&number| self.play(Effect::View(ViewMsg::Choose(Some(Selected::Node(node(number)))))));
+        numbers.iter().for_each(|&number| self.play(Effect::View(ViewMsg::Select(Some(Selected::Node(node(number)))))));
     }
 
     fn bands(&self) -> Vec<String> {
@@ -79,7 +79,7 @@ impl Visit {
 fn each_lesson_of_the_path_leads_to_the_next_step_and_the_last_to_the_summary() {
     for (index, name) in path::STEPS.into_iter().enumerate().skip(1).filter(|(_, name)| *name != path::PLAY_A_NODE) {
         let mut visit = Visit::new("");
-        visit.page.look.has_reduced_motion = true;
+        visit.page.view_state.has_reduced_motion = true;
         visit.begin(name, 0, 0);
         assert_eq!(visit.card().lesson_number, Some(index + 1));
         visit.advance_until(|visit| visit.card().next_lesson.is_some());
@@ -105,7 +105,10 @@ fn every_exercise_is_solved_by_hand_and_does_not_count_as_the_challenge() {
 
             visit.page = Page::new("", &mut visit.browser);
             visit.begin(name, chapter, 0);
-            assert!(visit.is_solved() && visit.page.school.course().unwrap().is_at_follow_up(), "{name} {chapter}");
+            assert!(
+                visit.is_solved() && visit.page.lesson_player.course().unwrap().is_at_follow_up(),
+                "{name} {chapter}"
+            );
         }
     }
 }
@@ -200,11 +203,11 @@ fn a_client_shows_what_it_was_told() {
 
 /// The chapters that a student sees, counted from 1, each with whether its follow-up is on display.
 fn chapters_seen(visit: &mut Visit, lesson: &str) -> Vec<(usize, bool)> {
-    visit.page.look.has_reduced_motion = true;
+    visit.page.view_state.has_reduced_motion = true;
     visit.begin(lesson, 0, 0);
     let mut seen = Vec::new();
     while visit.card().next_lesson.is_none() {
-        let course = visit.page.school.course().unwrap();
+        let course = visit.page.lesson_player.course().unwrap();
         seen.push((course.chapter_index() + 1, course.is_at_follow_up()));
         visit.play(NEXT);
     }
@@ -228,14 +231,14 @@ fn only_a_student_who_has_finished_the_story_skips_what_repeats_it() {
 #[test]
 fn the_outline_states_a_result_only_after_the_chapter_that_establishes_it() {
     let mut visit = Visit::new("");
-    visit.page.look.has_reduced_motion = true;
+    visit.page.view_state.has_reduced_motion = true;
     visit.begin("safety-argument", 0, 0);
     let mut results = Vec::new();
-    while visit.page.school.course().unwrap().ordering().is_none() {
+    while visit.page.lesson_player.course().unwrap().ordering().is_none() {
         let count =
             outline(visit.page.context()).unwrap().iter().filter(|line| line.state == LineState::Established).count();
         if results.last().is_none_or(|&(_, last)| last != count) {
-            assert!(count == 0 || !visit.page.school.course().unwrap().is_open());
+            assert!(count == 0 || !visit.page.lesson_player.course().unwrap().is_open());
             results.push((visit.card().progress.unwrap().0 + 1, count));
         }
         visit.play(NEXT);
@@ -256,7 +259,7 @@ fn the_folded_outline_shows_the_question_of_the_current_chapter() {
 fn the_steps_of_the_argument_are_accepted_only_in_their_order() {
     let mut visit = Visit::new("");
     visit.begin("safety-argument", 8, 0);
-    visit.advance_until(|visit| visit.page.school.course().unwrap().ordering().is_some());
+    visit.advance_until(|visit| visit.page.lesson_player.course().unwrap().ordering().is_some());
     for (placed, start) in
         ["Take the first", "One of its voters", "The leader’s log", "If their", "Otherwise", "Either way"]
             .into_iter()
@@ -280,12 +283,12 @@ fn a_step_during_an_open_question_shows_the_answer() {
     for lesson in LESSONS.iter().filter(|lesson| lesson.is_listed()) {
         for chapter in 0..lesson.chapters.len() {
             let mut visit = Visit::new("");
-            visit.page.look.has_reduced_motion = true;
+            visit.page.view_state.has_reduced_motion = true;
             visit.begin(&lesson.name, chapter, 0);
             visit.send(Effect::SkipBeats);
-            if visit.page.school.course().is_some_and(Course::has_question) {
-                visit.send(Effect::Playback(TimeMsg::Step { is_event: false }));
-                let given = visit.page.school.course().unwrap().response();
+            if visit.page.lesson_player.course().is_some_and(Course::has_question) {
+                visit.send(Effect::Playback(PlaybackMsg::Step { is_event: false }));
+                let given = visit.page.lesson_player.course().unwrap().response();
                 assert_eq!(given, Some(StudentResponse::ShowMe), "{} {chapter}", lesson.name);
             }
         }

@@ -7,7 +7,7 @@ use crate::app::panels::share::model::targets::ENDING_FIELD;
 use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::model::places::Place;
 use crate::app::stage::narration::model::{answered_results, narrate};
-use crate::app::stage::playback::model::player::{Pace, TimeMsg};
+use crate::app::stage::playback::model::player::{Pace, PlaybackMsg};
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::lesson_player::LessonMsg;
 use crate::app::stage::run::model::view_state::{Overlay, QuestionDraft, ViewMsg};
@@ -65,11 +65,11 @@ fn a_released_question_stops_at_the_win_and_can_be_asked_again_or_continued() {
         assert_eq!(tab.moment(), question);
     }
     tab.send(SEE_WHAT_HAPPENS);
-    tab.send(Effect::Playback(TimeMsg::PlayPause));
-    tab.play(Effect::Playback(TimeMsg::PlayPause));
+    tab.send(Effect::Playback(PlaybackMsg::PlayPause));
+    tab.play(Effect::Playback(PlaybackMsg::PlayPause));
     assert!(tab.page().context().is_at_question_ending());
-    tab.send(Effect::Playback(TimeMsg::PlayPause));
-    assert!(tab.page().time.is_playing());
+    tab.send(Effect::Playback(PlaybackMsg::PlayPause));
+    assert!(tab.page().playback.is_playing());
 }
 
 #[test]
@@ -81,9 +81,9 @@ fn the_controls_wait_until_the_user_continues_or_pauses_and_then_stay() {
     assert!(are_withheld(&tab));
 
     let answer = position(&tab);
-    tab.send(Effect::Playback(TimeMsg::PlayPause));
+    tab.send(Effect::Playback(PlaybackMsg::PlayPause));
     assert!(!are_withheld(&tab));
-    tab.send(Effect::Playback(TimeMsg::GoToStep(answer)));
+    tab.send(Effect::Playback(PlaybackMsg::GoToStep(answer)));
     assert!(!are_withheld(&tab));
 
     tab.send(Effect::BackToQuestion);
@@ -93,7 +93,7 @@ fn the_controls_wait_until_the_user_continues_or_pauses_and_then_stay() {
         tab.send(PageMsg::Tick(50.0));
     }
     assert!(are_withheld(&tab));
-    tab.send(Effect::Playback(TimeMsg::PlayPause));
+    tab.send(Effect::Playback(PlaybackMsg::PlayPause));
     assert!(!are_withheld(&tab));
 }
 
@@ -101,16 +101,16 @@ fn the_controls_wait_until_the_user_continues_or_pauses_and_then_stay() {
 fn a_host_still_plays_past_the_answer() {
     let mut tab = BrowserTab::open(&format!("?embed{TWO_CANDIDATES}"));
     tab.send(PageMsg::HostRequest(r#"[1, "\"play\""]"#.to_owned()));
-    assert!(tab.page().time.is_playing());
+    assert!(tab.page().playback.is_playing());
 }
 
 #[test]
 fn the_answer_stops_at_the_win_or_where_the_sender_chose() {
     let mut sender = BrowserTab::sandbox();
     for _ in 0..30 {
-        sender.send(Effect::Playback(TimeMsg::Step { is_event: true }));
+        sender.send(Effect::Playback(PlaybackMsg::Step { is_event: true }));
     }
-    sender.send(Effect::Playback(TimeMsg::GoToStep(2)));
+    sender.send(Effect::Playback(PlaybackMsg::GoToStep(2)));
     ask(&mut sender);
     let offered = sender.page().sharing().unwrap();
     assert!(offered.endings.len() > 1);
@@ -243,7 +243,7 @@ fn answered(session: &Session) -> BrowserTab {
     let offered = sender.page().sharing().unwrap();
     assert!(!sender.shared().contains("until"));
     let mut recipient = BrowserTab::open(&sender.shared());
-    recipient.send(Effect::Playback(TimeMsg::Pace(Pace::Fast)));
+    recipient.send(Effect::Playback(PlaybackMsg::Pace(Pace::Fast)));
     recipient.play(SEE_WHAT_HAPPENS);
     assert_eq!(offered.answer, Some(shown_answer(&recipient)));
     recipient

@@ -10,7 +10,7 @@ use crate::app::places::assignments::model::report::Report;
 use crate::app::places::assignments::model::{assignment::Assignment, table::Cell, work::StudentWork};
 use crate::app::places::lessons::model::record::{LessonStatus, StudentRecord};
 use crate::app::shell::model::message::PageMsg;
-use crate::app::stage::playback::model::player::TimeMsg;
+use crate::app::stage::playback::model::player::PlaybackMsg;
 use crate::app::stage::run::model::effect::Effect;
 use crate::lesson::story::Bidder;
 use crate::lesson::walkthrough::Walkthrough;
@@ -47,7 +47,7 @@ fn new_tab(visit: &Value, url: &str) -> BrowserTab {
 }
 
 fn course(tab: &BrowserTab) -> &Course {
-    tab.page().school.course().unwrap()
+    tab.page().lesson_player.course().unwrap()
 }
 
 fn work(tab: &BrowserTab) -> &StudentWork {
@@ -210,7 +210,7 @@ fn an_attempt_at_the_goal_of_a_lecture_continues() {
         let lecture = &recorded("visits", release)["lecture"];
         let mut tab = reloaded(lecture);
         assert_eq!((tab.moment().as_str(), course(&tab).chapter_index()), (text(&lecture["moment"]), 1));
-        tab.play(Effect::Playback(TimeMsg::PlayPause));
+        tab.play(Effect::Playback(PlaybackMsg::PlayPause));
         assert_eq!(course(&tab).stage(), Stage::Shown(StudentResponse::Did));
     }
 }
@@ -241,7 +241,7 @@ fn an_election_by_hand_keeps_its_steps_in_its_link_and_after_a_reload() {
 fn an_answer_that_was_playing_continues() {
     for version in ["1.7", "1.8", "1.9", "1.10"] {
         let tab = reloaded(&recorded("visits", version)["answer"]);
-        let passage = tab.page().school.unfinished_passage().unwrap();
+        let passage = tab.page().lesson_player.unfinished_passage().unwrap();
         assert_eq!((passage.is_answer, passage.index), (true, 0));
     }
 }

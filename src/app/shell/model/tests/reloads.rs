@@ -14,13 +14,13 @@ use crate::seeds::sample;
 
 fn select(tab: &mut BrowserTab, nodes: &[u8]) {
     for node in nodes {
-        tab.play(Effect::View(ViewMsg::Choose(Some(Selected::Node(ReplicaId(node - 1))))));
+        tab.play(Effect::View(ViewMsg::Select(Some(Selected::Node(ReplicaId(node - 1))))));
     }
 }
 
 /// The student's place and choices, and the run that shows them.
 fn state(tab: &BrowserTab) -> String {
-    let course = tab.page().school.course().unwrap();
+    let course = tab.page().lesson_player.course().unwrap();
     let place = (course.place(), course.is_at_follow_up(), course.stage());
     format!(
         "{place:?} {:?} {:?} {}",
@@ -33,7 +33,7 @@ fn state(tab: &BrowserTab) -> String {
 fn assert_survives_reload(tab: &mut BrowserTab, context: &str) {
     let before = state(tab);
     tab.reload();
-    if tab.page().school.unfinished_passage().is_some() {
+    if tab.page().lesson_player.unfinished_passage().is_some() {
         tab.send(Effect::SkipBeats);
     }
     assert_eq!(state(tab), before, "{context}");
@@ -53,7 +53,7 @@ fn both_majorities_survive_a_reload_in_either_chapter() {
         select(&mut tab, &[node]);
         assert_survives_reload(&mut tab, &format!("voter {node}"));
     }
-    let shared = tab.page().school.course().unwrap().chosen_majorities().overlap();
+    let shared = tab.page().lesson_player.course().unwrap().chosen_majorities().overlap();
     assert!(shared.iter().eq([ReplicaId(3)]));
 }
 
@@ -64,7 +64,7 @@ fn every_answer_and_attempt_survives_a_reload() {
         let (mut tab, random) = (BrowserTab::open(&format!("?lesson={}", lesson.name)), &mut Random::new(seed));
         for turn in 0..3 * lesson.step_count() {
             tab.send(Effect::SkipBeats);
-            let course = tab.page().school.course().expect(&lesson.name);
+            let course = tab.page().lesson_player.course().expect(&lesson.name);
             if course.is_over() {
                 break;
             }
@@ -77,7 +77,7 @@ fn every_answer_and_attempt_survives_a_reload() {
                 }
                 _ => tab.play(Effect::Lesson(LessonMsg::Next)),
             }
-            if tab.page().school.unfinished_passage().is_some() {
+            if tab.page().lesson_player.unfinished_passage().is_some() {
                 tab.send(Effect::SkipBeats);
             }
             tab.send(PageMsg::Tick(0.0));
@@ -88,8 +88,9 @@ fn every_answer_and_attempt_survives_a_reload() {
 
 #[test]
 fn a_reload_skips_no_beat_of_a_question_or_its_answer() {
-    let beat =
-        |tab: &BrowserTab| tab.page().school.unfinished_passage().map(|passage| (passage.is_answer, passage.index));
+    let beat = |tab: &BrowserTab| {
+        tab.page().lesson_player.unfinished_passage().map(|passage| (passage.is_answer, passage.index))
+    };
     for url in ["?lesson=invent-raft&chapter=21", "?lesson=joint-consensus&chapter=4"] {
         for choice in 0..3 {
             let mut tab = BrowserTab::open(url);
@@ -97,7 +98,7 @@ fn a_reload_skips_no_beat_of_a_question_or_its_answer() {
                 if is_answer {
                     tab.send(AppMsg::Key(Key::Shortcut(Shortcut::Digit(choice))));
                 }
-                let last_index = tab.page().school.unfinished_passage().unwrap().beats.len() - 1;
+                let last_index = tab.page().lesson_player.unfinished_passage().unwrap().beats.len() - 1;
                 // The last of several beats may appear together with the question or the result.
                 for index in 0..last_index.max(1) {
                     tab.reload();

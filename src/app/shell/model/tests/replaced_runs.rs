@@ -6,7 +6,7 @@ use crate::app::places::lessons::model::message::ListMsg;
 use crate::app::shell::model::app::AppMsg;
 use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::model::places::Place;
-use crate::app::stage::playback::model::player::TimeMsg;
+use crate::app::stage::playback::model::player::PlaybackMsg;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::view_state::Overlay;
 use crate::app::stage::saved_runs::model::current::RunsMsg;
@@ -14,7 +14,7 @@ use crate::lesson::walkthrough::{Step, Walkthrough};
 use crate::scenario::Run;
 
 fn drop_file(tab: &mut BrowserTab, text: String) {
-    tab.send(Effect::Runs(RunsMsg::Given(text)));
+    tab.send(Effect::Runs(RunsMsg::OpenText(text)));
 }
 
 fn scenario(seed: u64) -> String {
@@ -78,7 +78,7 @@ fn back_and_forward_lead_between_any_two_runs() {
                 tab.is_hurried = true;
                 let mut open = |opener: Opener, seed| {
                     opener(&mut tab, seed);
-                    if is_edited && tab.page().school.course().is_none() {
+                    if is_edited && tab.page().lesson_player.course().is_none() {
                         tab.crash(2);
                     }
                     tab.moment()
@@ -97,7 +97,7 @@ fn back_and_forward_lead_between_any_two_runs() {
 #[test]
 fn back_returns_to_a_run_that_was_edited_and_replaced_during_playback() {
     let mut tab = BrowserTab::sandbox();
-    tab.send(Effect::Playback(TimeMsg::PlayPause));
+    tab.send(Effect::Playback(PlaybackMsg::PlayPause));
     tab.crash(2);
     assert!(tab.page().is_moving());
     let moment = tab.moment();

@@ -4,7 +4,7 @@ use super::lessons::LESSONS;
 use super::named_messages::labels;
 use super::tab::BrowserTab;
 use crate::app::shell::model::message::PageMsg;
-use crate::app::stage::playback::model::player::TimeMsg;
+use crate::app::stage::playback::model::player::PlaybackMsg;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::lesson_player::LessonMsg;
 use crate::lesson::StudentResponse;
@@ -20,12 +20,12 @@ pub fn sentence(tab: &BrowserTab) -> String {
 }
 
 fn beat_index(tab: &BrowserTab) -> Option<usize> {
-    tab.page().school.unfinished_passage().map(|passage| passage.index)
+    tab.page().lesson_player.unfinished_passage().map(|passage| passage.index)
 }
 
 /// Plays the current beat frame by frame. Returns how long its sentence stood before its event.
 fn check_beat(tab: &mut BrowserTab) -> f64 {
-    let passage = tab.page().school.unfinished_passage().unwrap();
+    let passage = tab.page().lesson_player.unfinished_passage().unwrap();
     let (beat, text, index) = (passage.beat().clone(), passage.texts().pop().unwrap().replace('*', ""), passage.index);
     let may_end = passage.is_at_last_beat() && passage.ends_by_itself;
     let (mut gap_ms, mut movement_ms) = (0.0, 0.0);
@@ -33,7 +33,10 @@ fn check_beat(tab: &mut BrowserTab) -> f64 {
         if sentence(tab).is_empty() {
             // Only a message in a wall keeps its words. One node's view and a pair of runs are not narrated.
             let has_label = labels(tab.page()).iter().any(|label| !label.contains("sent before"));
-            assert!(!has_label || tab.page().context().viewer().is_some() || tab.page().beside.is_some(), "{text}");
+            assert!(
+                !has_label || tab.page().context().viewer().is_some() || tab.page().compared_run.is_some(),
+                "{text}"
+            );
             assert!(tab.page().context().references().unwrap().nodes.is_empty(), "{text}");
             gap_ms += FRAME_MS;
         } else {
@@ -56,7 +59,7 @@ fn a_sentence_appears_with_its_movement_or_its_result_and_then_waits() {
     for name in lessons.into_iter().map(|lesson| lesson.name.as_str()).chain(["invent-raft", "tour"]) {
         let mut tab = BrowserTab::open(&format!("?lesson={name}&beat=1"));
         let is_over = |tab: &BrowserTab| {
-            tab.page().school.course().is_none_or(|course| course.graded_attempt().is_some() || course.is_over())
+            tab.page().lesson_player.course().is_none_or(|course| course.graded_attempt().is_some() || course.is_over())
         };
         while beat_index(&tab).is_some() || !is_over(&tab) {
             tab.send(NEXT);
@@ -70,11 +73,11 @@ fn a_sentence_appears_with_its_movement_or_its_result_and_then_waits() {
 
 #[test]
 fn play_lasts_through_a_question_and_ends_with_continue_or_pause() {
-    for interruption in [NEXT, Effect::Playback(TimeMsg::PlayPause)] {
+    for interruption in [NEXT, Effect::Playback(PlaybackMsg::PlayPause)] {
         let mut tab = BrowserTab::open("?lesson=log-repair&chapter=4");
         assert!(!tab.page().is_moving() && tab.page().context().hides_transport());
         tab.play(Effect::PlayBeats);
-        assert!(tab.page().school.course().unwrap().has_question() && !tab.page().context().hides_transport());
+        assert!(tab.page().lesson_player.course().unwrap().has_question() && !tab.page().context().hides_transport());
         tab.send(Effect::Lesson(LessonMsg::Guess(StudentResponse::ShowMe)));
         while beat_index(&tab) == Some(0) {
             assert!(tab.page().context().is_playing_beats());

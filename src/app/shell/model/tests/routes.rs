@@ -7,7 +7,7 @@ use crate::app::panels::documents::model::history::Direction;
 use crate::app::panels::why::model::WhyMsg;
 use crate::app::places::assignments::model::create::CreateMsg;
 use crate::app::places::assignments::model::state::AssignmentMsg;
-use crate::app::places::check_logs::model::state::{EXAMPLE, TraceMsg};
+use crate::app::places::check_logs::model::state::{CheckLogsMsg, EXAMPLE};
 use crate::app::places::lessons::model::message::ListMsg;
 use crate::app::places::what_if::model::form::ExperimentForm;
 use crate::app::places::what_if::model::rule_change::RuleChange;
@@ -17,7 +17,7 @@ use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::model::places::Place;
 use crate::app::shell::model::shortcuts::{Key, Shortcut};
 use crate::app::shell::model::worker::work::run_task;
-use crate::app::stage::playback::model::player::TimeMsg;
+use crate::app::stage::playback::model::player::PlaybackMsg;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::view_state::Overlay;
 use crate::app::stage::saved_runs::model::current::RunsMsg;
@@ -82,7 +82,7 @@ fn switching_the_language_keeps_the_other_parameters() {
 /// What the user sees, read without the route.
 fn shown(tab: &BrowserTab) -> String {
     let page = tab.page();
-    match (&tab.app.place_states().practice_page, page.screen(), page.school.course()) {
+    match (&tab.app.place_states().practice_page, page.screen(), page.lesson_player.course()) {
         (Some(practice), ..) => format!("{practice:?}"),
         (_, Some(screen), _) => format!("{screen:?}"),
         (.., course) => format!("{:?} {}", course.map(|it| (it.title(), it.place())), tab.moment()),
@@ -168,8 +168,8 @@ fn back_returns_from_a_lesson_to_the_list_and_closes_the_state_editor_and_the_lo
     tab.send(Effect::Show(Overlay::STATE_EDITOR));
     expect_back(&mut tab, &[Some(Screen::StateEditor)]);
     tab.go(Place::Logs);
-    tab.send(Effect::Runs(RunsMsg::Given(EXAMPLE.into())));
-    tab.send(PageMsg::CheckLogs(TraceMsg::Go(3)));
+    tab.send(Effect::Runs(RunsMsg::OpenText(EXAMPLE.into())));
+    tab.send(PageMsg::CheckLogs(CheckLogsMsg::Seek(3)));
     expect_back(&mut tab, &[Screen::LogReplay, Screen::LogReport, Screen::CheckLogs].map(Some));
 }
 
@@ -227,8 +227,8 @@ fn no_key_reaches_a_run_that_a_screen_covers() {
     let keys = [
         Key::Shortcut(Shortcut::Page(true)),
         Key::Shortcut(Shortcut::Digit(0)),
-        Key::Playback(TimeMsg::PlayPause),
-        Key::Playback(TimeMsg::Step { is_event: true }),
+        Key::Playback(PlaybackMsg::PlayPause),
+        Key::Playback(PlaybackMsg::Step { is_event: true }),
         Key::UndoOrRedo(Direction::Undo, false),
     ];
     for place in PLACES.into_iter().filter(|&place| place != Place::Sandbox) {

@@ -4,7 +4,7 @@ use super::tab::{BrowserTab, Random};
 use crate::app::panels::why::model::WhyMsg;
 use crate::app::shell::model::message::PageMsg;
 use crate::app::stage::cluster::model::actions::{ClusterAction, Selected};
-use crate::app::stage::playback::model::player::TimeMsg;
+use crate::app::stage::playback::model::player::PlaybackMsg;
 use crate::app::stage::run::model::branch_message::BranchMsg;
 use crate::app::stage::run::model::comparison::ComparisonTarget;
 use crate::app::stage::run::model::effect::Effect;
@@ -15,7 +15,7 @@ use crate::raft::{Family, ReplicaId};
 use crate::seeds::seeds;
 
 const DELIVER_ALL: Effect = Effect::Toolbar(ToolbarMsg::DeliverAll);
-const STEP: Effect = Effect::Playback(TimeMsg::Step { is_event: false });
+const STEP: Effect = Effect::Playback(PlaybackMsg::Step { is_event: false });
 
 fn elect(tab: &mut BrowserTab, node: ReplicaId) {
     tab.play(Effect::Act(ClusterAction::TimeOut(node)));
@@ -31,8 +31,8 @@ fn press_at_random(tab: &mut BrowserTab, random: &mut Random) {
         Effect::Toolbar(ToolbarMsg::Heal),
         Effect::Act(ClusterAction::Crash(node)),
         Effect::Act(ClusterAction::TimeOut(node)),
-        Effect::Act(ClusterAction::CutOff { nodes: [node].into_iter().collect(), with_client: false }),
-        Effect::Playback(TimeMsg::Back { is_event: false }),
+        Effect::Act(ClusterAction::Partition { nodes: [node].into_iter().collect(), with_client: false }),
+        Effect::Playback(PlaybackMsg::Back { is_event: false }),
         DELIVER_ALL,
         DELIVER_ALL,
         STEP,
@@ -50,17 +50,17 @@ fn open_at_random(tab: &mut BrowserTab, random: &mut Random) {
     let messages: [PageMsg; 13] = [
         PageMsg::Why(WhyMsg::Open),
         PageMsg::Why(WhyMsg::Open),
-        Effect::Playback(TimeMsg::GoToStep(session.position() / 2)).into(),
-        Effect::View(ViewMsg::Choose(Some(Selected::Node(node)))).into(),
-        Effect::View(ViewMsg::Closer).into(),
+        Effect::Playback(PlaybackMsg::GoToStep(session.position() / 2)).into(),
+        Effect::View(ViewMsg::Select(Some(Selected::Node(node)))).into(),
+        Effect::View(ViewMsg::ToggleProtocolView).into(),
         Effect::Show(Overlay::Details(Selected::Node(node))).into(),
         Effect::Show(Overlay::Network).into(),
         Effect::Show(Overlay::Membership).into(),
         Effect::Show(Overlay::Branches).into(),
         Effect::ShowDisk(random.pick(&[None, Some(node)])).into(),
         compare(Some(ComparisonTarget::Protocol)),
-        compare(other_branch.map(ComparisonTarget::Future)),
-        compare(other_branch.map(ComparisonTarget::Future)),
+        compare(other_branch.map(ComparisonTarget::Branch)),
+        compare(other_branch.map(ComparisonTarget::Branch)),
     ];
     tab.play(random.pick(&messages));
 }
@@ -70,10 +70,22 @@ fn screen(tab: &BrowserTab) -> Vec<(&'static str, String)> {
     let (page, source) = (tab.page(), tab.page().source());
     let session = page.session().unwrap();
     let question = page.explanation().map(|open| (open.investigation.chain.topic, open.inquiry.session().position()));
-    let disk_node = page.look.disk_node.filter(|_| page.look.overlay() == Overlay::Disks);
+    let disk_node = page.view_state.disk_node.filter(|_| page.view_state.overlay() == Overlay::Disks);
     vec![
         ("moment", format!("{:?}", (session.position(), session.playhead_us(), session.digests()))),
-        ("panel", format!("{:?}", (page.look.overlay(), page.look.subject(), page.look.is_close, disk_node, question))),
+        (
+            "panel",
+            format!(
+                "{:?}",
+                (
+                    page.view_state.overlay(),
+                    page.view_state.subject(),
+                    page.view_state.is_protocol_view,
+                    disk_node,
+                    question
+                )
+            ),
+        ),
         ("picture", format!("{:?}", page.scene)),
         ("receipt", format!("{:?}", source.request_receipt())),
         ("callout", format!("{:?}", page.callout)),
@@ -129,7 +141,7 @@ fn failover_with(text: &str) -> BrowserTab {
     sender.crash(1);
     let moment = sender.page().session().unwrap().position();
     elect(&mut sender, ReplicaId(3));
-    sender.send(Effect::Playback(TimeMsg::GoToStep(moment)));
+    sender.send(Effect::Playback(PlaybackMsg::GoToStep(moment)));
     BrowserTab::open(&share(&mut sender, text))
 }
 
@@ -145,7 +157,7 @@ fn a_reload_while_watching_keeps_the_shared_moment() {
             recipient.send(PageMsg::Tick(250.0));
         }
         if pauses {
-            recipient.send(Effect::Playback(TimeMsg::PlayPause));
+            recipient.send(Effect::Playback(PlaybackMsg::PlayPause));
         }
         recipient.reload();
         assert_screen(&mut recipient, &expected, text);
@@ -173,7 +185,7 @@ fn a_question_beside_a_comparison_hides_both_headlines_and_leaves_out_why() {
     sender.send(Effect::Branches(BranchMsg::Compare(Some(ComparisonTarget::Protocol))));
     sender.send(PageMsg::Why(WhyMsg::Open));
     let recipient = BrowserTab::open(&share(&mut sender, "Who leads in KRaft?"));
-    assert!(recipient.page().beside.is_some() && recipient.page().explanation().is_none());
+    assert!(recipient.page().compared_run.is_some() && recipient.page().explanation().is_none());
     assert!(recipient.page().context().has_open_question() && recipient.page().source().side_headlines().is_none());
 }
 
@@ -185,7 +197,7 @@ fn a_hosts_own_panel_and_compare_parameters_stay_and_a_damaged_branch_is_reporte
     assert!(tab.address().starts_with("?panel=left&compare=prices#") && tab.page().notice.is_none());
 
     let tab = BrowserTab::open(&format!("?compare={}#{link}", &link[..link.len() - 4]));
-    assert!(tab.page().beside.is_none() && tab.page().notice_text().unwrap().0.contains("compare"));
+    assert!(tab.page().compared_run.is_none() && tab.page().notice_text().unwrap().0.contains("compare"));
 }
 
 /// What a line of `screen-links.txt` records.
@@ -195,7 +207,7 @@ fn recorded_screen(tab: &BrowserTab) -> String {
     let panel = tab.app.route().view.get("panel").unwrap_or_default();
     let explained = page.explanation().map(|open| open.inquiry.session().position().to_string()).unwrap_or_default();
     let compared =
-        page.beside.as_ref().map(|other| other.session().run().digest.unwrap().to_string()).unwrap_or_default();
+        page.compared_run.as_ref().map(|other| other.session().run().digest.unwrap().to_string()).unwrap_or_default();
     format!("position={position} panel={panel} explained={explained} compared={compared}")
 }
 

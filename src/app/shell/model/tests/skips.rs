@@ -2,7 +2,7 @@
 
 use super::faulty_runs::{faulty_run, minority_with, settled_run};
 use super::tab::BrowserTab;
-use crate::app::stage::playback::model::player::TimeMsg;
+use crate::app::stage::playback::model::player::PlaybackMsg;
 use crate::app::stage::run::model::effect::Effect;
 use crate::raft::{Family, Replica, ReplicaId, RoleKind};
 use crate::seeds::{is_quick, seeds};
@@ -18,7 +18,7 @@ fn open(session: &Session) -> BrowserTab {
 }
 
 /// Checks that a skip changes nothing if it fails, and then returns its notice and whether that offers to wait.
-fn failure(tab: &mut BrowserTab, skip: TimeMsg) -> Option<(String, bool)> {
+fn failure(tab: &mut BrowserTab, skip: PlaybackMsg) -> Option<(String, bool)> {
     let state = |tab: &BrowserTab| {
         let session = tab.page().session().unwrap();
         let edits = [session.to_undo(), session.to_redo()].map(|edit| edit.is_some());
@@ -38,7 +38,7 @@ fn a_skip_to_two_leaders_says_that_the_old_leader_resigned_first() {
     session.search(ELECTION, 0, 1_000);
     session.search(Condition::Idle, 0, 1_000);
     session.act(minority_with(session.leader().unwrap().0)).unwrap();
-    let (text, can_wait) = failure(&mut open(&session), TimeMsg::Until(Condition::Leaders(2))).unwrap();
+    let (text, can_wait) = failure(&mut open(&session), PlaybackMsg::Until(Condition::Leaders(2))).unwrap();
     assert!(text.contains("60 s") && text.contains("Node 1 resigned before node") && !can_wait, "{text}");
 }
 
@@ -49,11 +49,11 @@ fn waiting_longer_reaches_a_target_just_beyond_the_limit() {
         let action = Command::Crash { replica: session.leader().unwrap().0, keep_unflushed: false }.into();
         session.schedule(Plan { at_us: session.playhead_us() + 2 * MINUTE_US + 1, command: action }).unwrap();
         let mut tab = open(&session);
-        for (skip, limit) in [(TimeMsg::Until(ELECTION), "60 s"), (TimeMsg::WaitOn, "120 s")] {
+        for (skip, limit) in [(PlaybackMsg::Until(ELECTION), "60 s"), (PlaybackMsg::KeepWaiting, "120 s")] {
             let (text, can_wait) = failure(&mut tab, skip).unwrap();
             assert!(text.contains(limit) && can_wait, "{text}");
         }
-        assert_eq!(failure(&mut tab, TimeMsg::WaitOn), None);
+        assert_eq!(failure(&mut tab, PlaybackMsg::KeepWaiting), None);
         assert!(tab.page().session().unwrap().leader().unwrap().1 > session.leader().unwrap().1);
     }
 }
@@ -67,8 +67,8 @@ fn a_failed_skip_to_a_rule_keeps_the_recorded_future() {
         .find(|rule| rule.id == "raft-become-leader")
         .unwrap();
     let mut tab = open(&settled_run(Family::PAPER, 1));
-    tab.send(Effect::Playback(TimeMsg::GoToStep(150)));
-    let (text, can_wait) = failure(&mut tab, TimeMsg::UntilRule(rule)).unwrap();
+    tab.send(Effect::Playback(PlaybackMsg::GoToStep(150)));
+    let (text, can_wait) = failure(&mut tab, PlaybackMsg::UntilRule(rule)).unwrap();
     assert!(text.contains("remained the leader") && !can_wait, "{text}");
 }
 
@@ -76,7 +76,7 @@ fn a_failed_skip_to_a_rule_keeps_the_recorded_future() {
 fn an_action_during_a_skip_survives_its_failure() {
     let session = settled_run(Family::PAPER, 1);
     let mut tab = open(&session);
-    tab.send(Effect::Playback(TimeMsg::Until(Condition::Leaders(2))));
+    tab.send(Effect::Playback(PlaybackMsg::Until(Condition::Leaders(2))));
     tab.play(Effect::perform([Command::Crash { replica: ReplicaId(0), keep_unflushed: false }]));
     let after = tab.page().session().unwrap();
     assert_eq!((after.actions().len(), after.length()), (1, session.position() + 1));
@@ -87,7 +87,7 @@ fn periodic_writes_keep_a_cluster_from_becoming_idle() {
     let mut session = settled_run(Family::PAPER, 1);
     session.act(Command::AddClient { options: ClientOptions::default() }).unwrap();
     session.act(Command::SetRate { client: 0, every_us: 500_000 }).unwrap();
-    let (text, can_wait) = failure(&mut open(&session), TimeMsg::Until(Condition::Idle)).unwrap();
+    let (text, can_wait) = failure(&mut open(&session), PlaybackMsg::Until(Condition::Idle)).unwrap();
     assert!(text.contains("kept writing") && !can_wait, "{text}");
 }
 
@@ -140,7 +140,7 @@ fn a_skip_keeps_its_limit_names_a_true_obstacle_and_gives_up_only_if_waiting_is_
                     replay.holds(condition, start.position()).then(|| replay.playhead_us() - start.playhead_us());
             }
             let (mut tab, case) = (open(&start), format!("seed {seed}: {condition:?}"));
-            let failure = failure(&mut tab, TimeMsg::Until(condition));
+            let failure = failure(&mut tab, PlaybackMsg::Until(condition));
             assert_eq!(failure.is_none(), found_us.is_some_and(|us| us <= MINUTE_US), "{case}: {failure:?}");
             match failure {
                 None => assert_eq!(tab.page().session().unwrap().position(), replay.position(), "{case}"),

@@ -50,7 +50,7 @@ fn next(tab: &mut BrowserTab) {
 }
 
 pub fn finish_beats(tab: &mut BrowserTab) {
-    while tab.page().school.unfinished_passage().is_some() {
+    while tab.page().lesson_player.unfinished_passage().is_some() {
         tab.send(Effect::Lesson(LessonMsg::Next));
     }
 }
@@ -61,7 +61,7 @@ fn node(number: u8) -> Selected {
 
 /// Selects a subject, and returns the entries of its menu.
 pub fn offers(tab: &mut BrowserTab, subject: Selected) -> Vec<(String, Effect)> {
-    tab.send(Effect::View(ViewMsg::Choose(Some(subject))));
+    tab.send(Effect::View(ViewMsg::Select(Some(subject))));
     let offers = tab.page().source().menu().map(|menu| menu.offers).unwrap_or_default();
     offers.into_iter().map(|offer| (offer.text, offer.effect)).collect()
 }
@@ -179,7 +179,7 @@ fn a_copy_in_flight_arrives_before_the_verdict() {
     let mut tab = BrowserTab::open(&url("late-copy"));
     let bid = offer(&mut tab, ALICE, "Bid $50");
     tab.send(bid);
-    assert_eq!(tab.page().scene.as_ref().unwrap().flights[0].says, "bid $50");
+    assert_eq!(tab.page().scene.as_ref().unwrap().flights[0].text, "bid $50");
     let crash = offer(&mut tab, node(1), "Crash");
     tab.send(crash);
     assert_eq!(card(&tab).verdict, None);
@@ -192,7 +192,7 @@ fn a_copy_in_flight_arrives_before_the_verdict() {
 fn a_selection_offers_exactly_the_allowed_actions_even_during_the_opening() {
     let mut tab = BrowserTab::open(&url("wait-for-both"));
     let texts = |tab: &mut BrowserTab, subject| offers(tab, subject).into_iter().map(|it| it.0).collect::<Vec<_>>();
-    assert!(tab.page().school.unfinished_passage().is_some());
+    assert!(tab.page().lesson_player.unfinished_passage().is_some());
     assert_eq!([texts(&mut tab, node(2)), texts(&mut tab, BOB)], [&["Crash", "Isolate"][..], &["Bid $60"]]);
     act(&mut tab, node(2), "Isolate");
     assert_eq!([texts(&mut tab, node(1)), texts(&mut tab, BOB)], [&["Crash"][..], &[]]);
@@ -243,7 +243,8 @@ fn the_backup_sees_the_same_after_a_crash_and_after_a_partition() {
     finish_beats(&mut tab);
     assert_eq!(tab.page().scene.as_ref(), tab.page().compared_scene());
     next(&mut tab);
-    let primaries = [tab.page().scene.as_ref(), tab.page().compared_scene()].map(|scene| scene.unwrap().nodes[0].word);
+    let primaries =
+        [tab.page().scene.as_ref(), tab.page().compared_scene()].map(|scene| scene.unwrap().nodes[0].state_word);
     assert_eq!(primaries, ["crashed", "primary"]);
 }
 
@@ -278,8 +279,8 @@ pub fn assert_shows_nothing_early(tab: &BrowserTab) {
         (Vocabulary::Rpcs, "requestvote appendentries nextindex replica changed"),
     ];
     let (page, scene) = (tab.page(), tab.page().scene.as_ref().unwrap());
-    let nodes = scene.nodes.iter().map(|node| format!("{} {} {} ", node.name, node.hint, node.word));
-    let arrows = scene.flights.iter().map(|flight| format!("{} {} ", flight.says, flight.label));
+    let nodes = scene.nodes.iter().map(|node| format!("{} {} {} ", node.name, node.hint, node.state_word));
+    let arrows = scene.flights.iter().map(|flight| format!("{} {} ", flight.text, flight.label));
     let text = nodes
         .chain(arrows)
         .chain(receipts(tab))
@@ -329,7 +330,7 @@ fn every_run_shows_its_callouts_and_nothing_before_it_is_invented() {
                 assert_shows_nothing_early(tab);
                 let needs_callout = tab.page().context().reached_beat().is_some_and(|beat| beat.is_decision);
                 assert!(!needs_callout || tab.page().callout.is_some(), "{:?}", texts(tab));
-                match tab.page().school.unfinished_passage() {
+                match tab.page().lesson_player.unfinished_passage() {
                     None => break,
                     Some(_) if tab.page().is_moving() => tab.send(PageMsg::Tick(250.0)),
                     Some(_) => tab.send(Effect::Lesson(LessonMsg::Next)),
@@ -339,7 +340,12 @@ fn every_run_shows_its_callouts_and_nothing_before_it_is_invented() {
             if chapter.activity != Activity::Watch {
                 tab.send(Effect::Lesson(LessonMsg::Guess(response)));
                 play_beats(&mut tab);
-                assert_eq!(tab.page().school.course().unwrap().stage(), Stage::Shown(response), "{}", chapter.id);
+                assert_eq!(
+                    tab.page().lesson_player.course().unwrap().stage(),
+                    Stage::Shown(response),
+                    "{}",
+                    chapter.id
+                );
             }
         }
     }
@@ -385,7 +391,7 @@ fn a_figure_plays_past_the_definitions_to_its_deciding_beat() {
         for (clip, play) in trials.chain(opening) {
             let mut tab = BrowserTab::open(&format!("{}&play={play}", url(&chapter.id)));
             tab.play(PageMsg::Tick(FRAME_MS));
-            assert_eq!(tab.page().school.passage().unwrap().index, clip.deciding, "{} {play}", chapter.id);
+            assert_eq!(tab.page().lesson_player.passage().unwrap().index, clip.deciding, "{} {play}", chapter.id);
         }
     }
 }

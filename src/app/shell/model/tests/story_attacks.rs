@@ -200,7 +200,7 @@ fn attack(tab: &mut BrowserTab, random: &mut Random, pauses: bool, callouts: &mu
     let subjects: Vec<_> = nodes.chain([0, 1].map(Selected::Client)).collect();
     for turn in (0..12).rev() {
         let all = offers(tab, random.pick(&subjects));
-        let effect = if all.is_empty() { Effect::View(ViewMsg::Choose(None)) } else { random.pick(&all).1 };
+        let effect = if all.is_empty() { Effect::View(ViewMsg::Select(None)) } else { random.pick(&all).1 };
         tab.send(effect);
         let frames = if pauses || turn == 0 { 1_000 } else { random.pick(&[0, 0, 2, 5]) };
         let mut checked = None;

@@ -1,7 +1,7 @@
 use super::Visit;
 use crate::app::panels::new_cluster::model::settings::{Network, cluster};
 use crate::app::shell::model::message::PageMsg;
-use crate::app::stage::playback::model::player::TimeMsg;
+use crate::app::stage::playback::model::player::PlaybackMsg;
 use crate::app::stage::run::model::branch_message::BranchMsg;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::toolbar::{NodeTool, ToolbarMsg};
@@ -30,13 +30,13 @@ impl Visit {
     }
 
     fn until(&mut self, condition: Condition) {
-        self.send(Effect::Playback(TimeMsg::Until(condition)));
+        self.send(Effect::Playback(PlaybackMsg::Until(condition)));
         self.watch();
     }
 
     fn steps(&mut self, count: usize) {
         for _ in 0..count {
-            self.send(Effect::Playback(TimeMsg::Step { is_event: true }));
+            self.send(Effect::Playback(PlaybackMsg::Step { is_event: true }));
         }
     }
 
@@ -57,7 +57,7 @@ fn elected(family: Family) -> (Visit, ReplicaId) {
 #[test]
 fn crash_waits_for_its_target_and_suspends_playback() {
     let (mut visit, leader) = elected(Family::PAPER);
-    visit.send(Effect::Playback(TimeMsg::PlayPause));
+    visit.send(Effect::Playback(PlaybackMsg::PlayPause));
     visit.press(&[ToolbarMsg::Use(NodeTool::Crash)]);
     assert_eq!(
         (visit.page.is_moving(), visit.page.context().toolbar_hint().unwrap()),
@@ -112,7 +112,7 @@ fn add_node_leaves_the_past_unchanged() {
         assert_eq!((reopened.difference(), reopened.digests()), (None, visit.session().digests()));
         assert_eq!(Run::from_json(&reopened.run().to_json()), Ok(reopened.run()));
 
-        visit.send(Effect::Playback(TimeMsg::GoToStep(position)));
+        visit.send(Effect::Playback(PlaybackMsg::GoToStep(position)));
         assert_eq!((visit.session().sim().replicas(), visit.session().digests().protocol), (5, before));
         assert_eq!(visit.page.scene, past.1);
         assert_eq!(visit.page.source().narration().map(|panel| panel.headline), past.0.map(|panel| panel.headline));
@@ -146,7 +146,7 @@ fn any_new_cluster_can_grow_to_the_limit() {
                 visit.page.context().toolbar_hint()
             );
         }
-        visit.send(Effect::Playback(TimeMsg::GoToStep(u64::MAX)));
+        visit.send(Effect::Playback(PlaybackMsg::GoToStep(u64::MAX)));
         assert_eq!(visit.session().sim().voters().all().len(), u32::from(nodes) + 6);
         assert_eq!((visit.session().branches().len(), visit.session().sim().violations()), (1, &[][..]));
         if nodes == 19 {
@@ -165,12 +165,12 @@ fn add_node_keeps_all_branches_and_the_retries_of_a_client() {
     visit.press(&[ToolbarMsg::Use(NodeTool::Crash), ToolbarMsg::Pick(ReplicaId(4)), ToolbarMsg::Use(NodeTool::Write)]);
     visit.steps(200);
     let original = visit.session().digests().protocol;
-    visit.send(Effect::Playback(TimeMsg::GoToStep(commit_position)));
+    visit.send(Effect::Playback(PlaybackMsg::GoToStep(commit_position)));
     visit.press(&[ToolbarMsg::AddNode]);
     visit.watch();
     assert_eq!((visit.session().branches().len(), visit.session().sim().replicas()), (2, 6));
     visit.send(Effect::Branches(BranchMsg::Switch(0)));
-    visit.send(Effect::Playback(TimeMsg::GoToStep(u64::MAX)));
+    visit.send(Effect::Playback(PlaybackMsg::GoToStep(u64::MAX)));
     assert_eq!((visit.session().digests().protocol, visit.session().sim().replicas()), (original, 5));
 }
 

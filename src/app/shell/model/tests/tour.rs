@@ -5,7 +5,7 @@ use super::story::card;
 use super::tab::{BrowserTab, TOUR};
 use crate::app::common::model::next_step::NextStep;
 use crate::app::shell::model::message::PageMsg;
-use crate::app::stage::playback::model::player::TimeMsg;
+use crate::app::stage::playback::model::player::PlaybackMsg;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::lesson_player::LessonMsg;
 use crate::lesson::story::{Status, leaders, receipts, values_in_log};
@@ -152,12 +152,12 @@ fn the_viewer_can_hurry_pause_and_go_back_across_chapters() {
         assert_eq!((sentence(&tab), tab.page().is_moving()), (expected.clone(), false));
     }
     for is_playing in [true, false] {
-        tab.send(Effect::Playback(TimeMsg::PlayPause));
+        tab.send(Effect::Playback(PlaybackMsg::PlayPause));
         assert_eq!(tab.page().is_moving(), is_playing);
     }
     tab.send(NEXT);
     watch(&mut tab);
-    tab.send(Effect::Playback(TimeMsg::PlayPause));
+    tab.send(Effect::Playback(PlaybackMsg::PlayPause));
     watch(&mut tab);
     assert_eq!(Some(&sentence(&tab)), all.last());
 }

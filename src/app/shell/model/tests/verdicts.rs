@@ -4,7 +4,7 @@ use super::Visit;
 use super::lessons::{LESSONS, node};
 use crate::app::shell::model::message::PageMsg;
 use crate::app::stage::chapter::model::content::Verdict;
-use crate::app::stage::playback::model::player::TimeMsg;
+use crate::app::stage::playback::model::player::PlaybackMsg;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::lesson_player::LessonMsg;
 use crate::lesson::StudentResponse;
@@ -14,7 +14,7 @@ use crate::reports::{next_events, previews};
 use crate::sim::Command;
 
 const WATCH: &str = "Let’s see what happens…";
-const PLAY_OR_PAUSE: Effect = Effect::Playback(TimeMsg::PlayPause);
+const PLAY_OR_PAUSE: Effect = Effect::Playback(PlaybackMsg::PlayPause);
 
 /// Pauses the solution of the open challenge after each action, and at several moments between them.
 fn check_solution(mut visit: Visit, name: &str) {
@@ -34,7 +34,7 @@ fn check_solution(mut visit: Visit, name: &str) {
             card.verdict == Some(Verdict::Neutral) && card.question.is_some() && card.premise.is_some(),
             "{name}: {text}"
         );
-        let missing_parts = &visit.page.school.course().unwrap().notes().challenge.lacks;
+        let missing_parts = &visit.page.lesson_player.course().unwrap().notes().challenge.lacks;
         let has_more_actions = action_ends.last().is_some_and(|&last| position < last);
         assert!(
             text == WATCH || has_more_actions && missing_parts.iter().any(|part| text.contains(part)),
@@ -125,7 +125,7 @@ fn a_right_and_a_wrong_move_are_both_watched_before_they_are_judged() {
 fn a_membership_change_is_praised_only_once_it_is_committed() {
     let mut visit = Visit::new("");
     visit.begin("replace-a-controller", 2, 0);
-    let script = visit.page.school.course().unwrap().open().unwrap();
+    let script = visit.page.lesson_player.course().unwrap().open().unwrap();
     let removal = script.actions().iter().find(|action| action.step >= script.position()).unwrap().command;
     visit.send(Effect::Perform(vec![removal]));
     assert_eq!((visit.is_solved(), visit.card().text.plain(&[]).as_str()), (true, WATCH));

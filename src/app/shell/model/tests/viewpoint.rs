@@ -5,7 +5,7 @@ use crate::app::panels::protocol_view::model::contents::Widths;
 use crate::app::shell::model::places::Place;
 use crate::app::shell::model::source::interface::Side;
 use crate::app::stage::node_table::view::columns::{LogSpace, SlotState};
-use crate::app::stage::playback::model::player::TimeMsg;
+use crate::app::stage::playback::model::player::PlaybackMsg;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::lesson_player::LessonMsg;
 use crate::app::stage::run::model::view_state::Viewpoint;
@@ -126,13 +126,13 @@ fn each_pair_of_the_lesson_looks_the_same_and_differs_in_the_stated_fact() {
         for (chapter, fact) in (2..).zip(facts) {
             let url = format!("?lesson=what-a-node-knows&chapter={chapter}&variant={variant}");
             let mut tab = BrowserTab::open(&url);
-            let runs = [tab.page().session().unwrap(), tab.page().beside.as_ref().unwrap().session()];
+            let runs = [tab.page().session().unwrap(), tab.page().compared_run.as_ref().unwrap().session()];
             assert_eq!(runs.map(fact), [true, false], "{url}");
             assert_same_view(runs, tab.page().context().viewer().unwrap(), &url);
             assert_eq!(tab.page().scene.as_ref(), tab.page().compared_scene(), "{url}");
             tab.send(Effect::SkipBeats);
             tab.play(Effect::Lesson(LessonMsg::Next));
-            assert_eq!((tab.page().context().viewer(), tab.page().beside.is_some()), (None, true), "{url}");
+            assert_eq!((tab.page().context().viewer(), tab.page().compared_run.is_some()), (None, true), "{url}");
         }
     }
 }
@@ -143,8 +143,8 @@ fn step_and_back_move_by_one_event_of_the_node_and_follow_a_new_branch() {
     let count = |tab: &BrowserTab| tab.page().viewpoint.main.as_ref().unwrap().observations.events().len();
     let start = count(&tab);
     let moves = (1..=8)
-        .map(|it| (TimeMsg::Step { is_event: false }, it))
-        .chain((3..8).rev().map(|it| (TimeMsg::Back { is_event: false }, it)));
+        .map(|it| (PlaybackMsg::Step { is_event: false }, it))
+        .chain((3..8).rev().map(|it| (PlaybackMsg::Back { is_event: false }, it)));
     for (msg, expected) in moves {
         tab.send(Effect::Playback(msg));
         assert_eq!(count(&tab), start + expected);
@@ -181,7 +181,8 @@ fn the_view_is_shared_and_restored_and_an_invalid_node_is_named() {
     for value in ["0", "6", "x"] {
         let tab = BrowserTab::open(&format!("?node={value}#{}", run_link(1)));
         assert!(
-            format!("{:?}", tab.page().notice).contains(&format!("“{value}”")) && tab.page().look.viewpoint.is_none()
+            format!("{:?}", tab.page().notice).contains(&format!("“{value}”"))
+                && tab.page().view_state.viewpoint.is_none()
         );
     }
 }
@@ -226,6 +227,6 @@ fn no_other_view_opens_until_the_question_is_answered() {
 fn the_story_gives_no_role_to_a_server_that_has_gone_silent() {
     let tab = BrowserTab::open("?lesson=invent-raft&chapter=10&beat=last");
     for scene in [tab.page().scene.as_ref(), tab.page().compared_scene()] {
-        assert_eq!(scene.unwrap().nodes.iter().map(|node| node.word).collect::<Vec<_>>(), ["server", "primary"]);
+        assert_eq!(scene.unwrap().nodes.iter().map(|node| node.state_word).collect::<Vec<_>>(), ["server", "primary"]);
     }
 }

@@ -51,12 +51,12 @@ fn nodes_do_not_overlap_or_leave_the_view_in_a_cluster_of_any_size() {
     {
         let area = StageArea { width, height, rem: 16.0, has_nav, has_client: true };
         let layout = SceneLayout::new(&scene(&session(count, 1)), &area);
-        assert_eq!(layout.spots.len(), usize::from(count));
-        for (place, position) in layout.spots.iter().enumerate() {
-            let ((x, y), r) = (position.at, position.radius);
+        assert_eq!(layout.positions.len(), usize::from(count));
+        for (place, position) in layout.positions.iter().enumerate() {
+            let ((x, y), r) = (position.centre, position.radius);
             assert!(x >= r && x <= width - r && y >= r && y <= height - r, "{count} in {width} x {height}: {x} {y}");
-            for other in &layout.spots[..place] {
-                let apart = (x - other.at.0).hypot(y - other.at.1);
+            for other in &layout.positions[..place] {
+                let apart = (x - other.centre.0).hypot(y - other.centre.1);
                 assert!(apart >= r + other.radius, "{count} in {width} x {height}: {apart}");
             }
         }
@@ -94,7 +94,7 @@ fn hidden_message_types_are_not_drawn() {
         assert!(
             rest.flights
                 .iter()
-                .all(|flight| !["Vote", "PreVote", "granted", "rejected"].contains(&flight.says.as_str()))
+                .all(|flight| !["Vote", "PreVote", "granted", "rejected"].contains(&flight.text.as_str()))
         );
     }
     assert!(votes > 50 && others > 50, "{votes} {others}");
@@ -191,7 +191,7 @@ fn the_costs_of_a_run_agree_with_its_trace() {
     assert_eq!((sum(&whole), sum(&rest)), (sent, late));
     for costs in [whole, rest] {
         let led: u64 = costs.led.iter().map(|(_, us)| us).sum();
-        assert_eq!(led + costs.nobody_us, costs.span_us.1 - costs.span_us.0, "one leader at a time, or none");
+        assert_eq!(led + costs.leaderless_us, costs.span_us.1 - costs.span_us.0, "one leader at a time, or none");
     }
 }
 

@@ -67,7 +67,7 @@ impl Visit {
     /// Goes past the sentences that a lesson is telling, to its question or its result.
     pub fn finish_reading(&mut self) {
         self.settle();
-        if self.page.school.unfinished_passage().is_some() {
+        if self.page.lesson_player.unfinished_passage().is_some() {
             self.send(Effect::SkipBeats);
         }
     }
@@ -118,7 +118,7 @@ impl Visit {
     }
 
     pub fn paste(&mut self, text: &str) {
-        self.send(Effect::Runs(RunsMsg::Given(text.into())));
+        self.send(Effect::Runs(RunsMsg::OpenText(text.into())));
     }
 
     pub fn open_saved(&mut self, id: &str) {
@@ -136,7 +136,7 @@ impl Visit {
         self.send(Effect::Act(if self.session().sim().replica(id).is_some() {
             ClusterAction::Crash(id)
         } else {
-            ClusterAction::Start { node: id, is_wiped: false }
+            ClusterAction::Restart { node: id, is_wiped: false }
         }));
     }
 
@@ -145,7 +145,7 @@ impl Visit {
     }
 
     pub fn course(&self) -> &Course {
-        self.page.school.course().expect("a lesson")
+        self.page.lesson_player.course().expect("a lesson")
     }
 
     pub fn branches(&self) -> Branches {

@@ -4,7 +4,7 @@ use super::tab::{BrowserTab, Random, run_link};
 use crate::app::shell::model::app::AppMsg;
 use crate::app::shell::model::places::Place;
 use crate::app::stage::cluster::model::actions::Selected;
-use crate::app::stage::playback::model::player::TimeMsg;
+use crate::app::stage::playback::model::player::PlaybackMsg;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::view_state::ViewMsg;
 use crate::app::stage::saved_runs::model::store;
@@ -41,11 +41,11 @@ fn work(tab: &mut BrowserTab, random: &mut Random) {
     let node = random.pick(&[0, 1, 2, 3, 4]);
     match random.pick(&["act", "act", "step", "step", "step back"]) {
         "act" if shown(tab).is_election => {
-            tab.send(Effect::View(ViewMsg::Choose(Some(Selected::Node(ReplicaId(node))))));
+            tab.send(Effect::View(ViewMsg::Select(Some(Selected::Node(ReplicaId(node))))));
         }
         "act" => tab.crash(node + 1),
-        "step" => tab.send(Effect::Playback(TimeMsg::Step { is_event: true })),
-        _ => tab.send(Effect::Playback(TimeMsg::Back { is_event: true })),
+        "step" => tab.send(Effect::Playback(PlaybackMsg::Step { is_event: true })),
+        _ => tab.send(Effect::Playback(PlaybackMsg::Back { is_event: true })),
     }
 }
 

@@ -8,7 +8,7 @@ use crate::app::panels::why::view::{diagram::diagram, focus::inquire};
 use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::model::page::Page;
 use crate::app::stage::cluster::view::arrows::Route;
-use crate::app::stage::playback::model::player::TimeMsg;
+use crate::app::stage::playback::model::player::PlaybackMsg;
 use crate::app::stage::run::model::effect::Effect;
 use crate::cause::Topic;
 use crate::raft::Family;
@@ -23,7 +23,7 @@ const LOST_WRITE: &str =
 fn open(why: Option<&str>) -> Page {
     let mut page = Page::new(LOST_WRITE, &mut Storage::default());
     page.restore_view(true, |name| why.filter(|_| name == "why").map(str::to_owned));
-    send(&mut page, Effect::Playback(TimeMsg::GoToStep(71)));
+    send(&mut page, Effect::Playback(PlaybackMsg::GoToStep(71)));
     page
 }
 
@@ -41,7 +41,7 @@ fn an_explanation_stays_while_its_events_are_visited_and_its_link_restores_it() 
     send(&mut page, PageMsg::Why(WhyMsg::Open));
     send(&mut page, PageMsg::Why(WhyMsg::Ask(Topic::Commit)));
     let chain = page.explanation().unwrap().investigation.chain.clone();
-    send(&mut page, Effect::Playback(TimeMsg::GoToStep(chain.links[0].step)));
+    send(&mut page, Effect::Playback(PlaybackMsg::GoToStep(chain.links[0].step)));
     assert_eq!(
         (session(&page).position(), &page.explanation().unwrap().investigation.chain),
         (chain.links[0].step, &chain)

@@ -1,4 +1,4 @@
-//! Shares the page's one web worker between four features: *What if?*, *Find a violation* (`Page::hunting`), the state
+//! Shares the page's one web worker between four features: *What if?*, *Find a violation* (`Page::violation_search`), the state
 //! editor's search for a run that leads to its table, and the sampling of election outcomes.
 //!
 //! [`PageEnvironment::hunt`] sends the worker a task, which replaces the running one. An empty task stops it.
@@ -8,7 +8,7 @@ use crate::app::common::model::route::Screen;
 use crate::app::common::model::worker::Report;
 use crate::app::panels::state_editor::model::state::HistorySearch;
 use crate::app::panels::state_editor::model::update::StateEditorMsg;
-use crate::app::places::what_if::model::find_violation::HuntMsg;
+use crate::app::places::what_if::model::find_violation::FindViolationMsg;
 use crate::app::places::what_if::model::state::{Tab, WhatIfMsg, WorkerActivity};
 use crate::app::shell::model::page::Page;
 use crate::app::stage::run::model::protocol_view::Pane;
@@ -20,22 +20,21 @@ pub fn update_what_if(page: &mut Page, msg: WhatIfMsg, environment: &mut dyn Pag
     let effect = page.runs.session().and_then(|session| page.what_if.update(msg, session, environment));
     page.apply_all(effect, environment);
     // The tab opens with a result, which shows what its fields are for.
-    if opens_experiment && page.what_if.is_experiment_untouched() && !page.hunting.is_going() {
+    if opens_experiment && page.what_if.is_experiment_untouched() && !page.violation_search.is_running() {
         update_what_if(page, WhatIfMsg::Run, environment);
     }
 }
 
-/// Handles a message of *Find a violation*. Starting to search (`Go`) or to shrink (`Small`) interrupts the job of
-/// *What if?*.
-pub fn update_violation_search(page: &mut Page, msg: HuntMsg, environment: &mut dyn PageEnvironment) {
-    if matches!(msg, HuntMsg::Go(..) | HuntMsg::Small) {
+/// Handles a message of *Find a violation*. Starting to search or to shrink interrupts the job of *What if?*.
+pub fn update_violation_search(page: &mut Page, msg: FindViolationMsg, environment: &mut dyn PageEnvironment) {
+    if matches!(msg, FindViolationMsg::Start(..) | FindViolationMsg::Shrink) {
         page.what_if.interrupt();
         page.what_if.tab = Tab::Search;
     }
-    if matches!(msg, HuntMsg::Small) {
-        page.look.show(Overlay::Screen(Screen::WhatIf));
+    if matches!(msg, FindViolationMsg::Shrink) {
+        page.view_state.show(Overlay::Screen(Screen::WhatIf));
     }
-    if let Some(task) = page.runs.session().and_then(|session| page.hunting.handle(msg, &session.run())) {
+    if let Some(task) = page.runs.session().and_then(|session| page.violation_search.handle(msg, &session.run())) {
         environment.hunt(&task);
     }
 }
@@ -52,12 +51,12 @@ pub fn schedule_jobs(page: &mut Page, environment: &mut dyn PageEnvironment) {
     // The search for a violation ends if *What if?* has taken the worker, or if nobody is watching. In the second case,
     // the worker must be told too; `stop` returns whether a search was running.
     if is_what_if_busy {
-        page.hunting.stop();
-    } else if (page.navigation.is_tab_hidden || screen != Some(Screen::WhatIf)) && page.hunting.stop() {
+        page.violation_search.stop();
+    } else if (page.navigation.is_tab_hidden || screen != Some(Screen::WhatIf)) && page.violation_search.stop() {
         environment.hunt("");
     }
     let context = page.context();
-    let is_protocol_view = context.view_state.is_close;
+    let is_protocol_view = context.view_state.is_protocol_view;
     let shows_outcomes = screen.is_none()
         && is_protocol_view
         && context.protocol_view.pane == Pane::Election
@@ -83,7 +82,7 @@ pub fn receive_report(page: &mut Page, json: &str, now_ms: f64, environment: &mu
         }
         // The worker crashed while sampling. The list of outcomes is still right without their frequencies.
         None if page.outcome_sampling.is_waiting() => {}
-        report if page.what_if.activity == WorkerActivity::Idle => page.hunting.receive(report, now_ms),
+        report if page.what_if.activity == WorkerActivity::Idle => page.violation_search.receive(report, now_ms),
         report => {
             page.what_if.receive(report, environment);
             return page.screen() == Some(Screen::WhatIf) || page.what_if.activity == WorkerActivity::Idle;
@@ -94,7 +93,7 @@ pub fn receive_report(page: &mut Page, json: &str, now_ms: f64, environment: &mu
 
 /// Forgets every job, because the browser has refused to start the worker.
 pub fn abandon_all(page: &mut Page) {
-    page.hunting.stop();
+    page.violation_search.stop();
     page.what_if.stop();
     page.state_editor.history_search = HistorySearch::Idle;
     page.outcome_sampling.is_worker_blocked = true;

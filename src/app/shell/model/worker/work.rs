@@ -117,7 +117,7 @@ fn to_counterexample(found_run: &FoundRun) -> Counterexample {
         crate::label!("search-violated", property = property, headline = headline)
     });
     let (action_count, event_count) = (run.commands.len(), run.position);
-    Counterexample { run: run.to_link(), says: summary.unwrap_or_default(), acts: action_count, events: event_count }
+    Counterexample { link: run.to_link(), description: summary.unwrap_or_default(), action_count, event_count }
 }
 
 /// Runs the trials in slices, and reports the progress after each, until `advance` says that all are complete.

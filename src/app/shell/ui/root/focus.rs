@@ -1,8 +1,7 @@
 //! Moves the keyboard focus to what a message has opened, or back from what it has closed. The target often does not
 //! exist yet, so [`Root::send`] only notes it, and it is focused after the next render.
 //!
-//! `page.look` holds the open panel (the overlay) and the selection. If the focused element disappears and no rule
-//! here applies, `www/bridge/focus.js` finds its successor.
+//! If the focused element disappears and no rule here applies, `www/bridge/focus.js` finds its successor.
 
 use super::{HEADING, Root};
 use crate::app::common::model::route::Screen;
@@ -36,12 +35,12 @@ impl Root {
     /// Gives the model a message of the user's, and moves the focus accordingly.
     pub(super) fn send(&mut self, msg: impl Into<AppMsg>) -> Redraw {
         let (msg, page) = (msg.into(), self.app.page());
-        let (overlay_before, screen_before) = (page.look.overlay(), self.screen_identity());
+        let (overlay_before, screen_before) = (page.view_state.overlay(), self.screen_identity());
         let target_selector = self.focus_after(&msg);
         let is_closing = msg.is_closing();
         let is_navigation =
             matches!(msg, AppMsg::FollowLink(_) | AppMsg::LinkPasted(_) | AppMsg::Go(_) | AppMsg::HistoryMoved(_));
-        let selection_before @ (subject, _) = (page.look.subject(), page.look.inspected_event());
+        let selection_before @ (subject, _) = (page.view_state.subject(), page.view_state.inspected_event());
         // When the inspector closes, only a keyboard user gets the focus back on its node. For a mouse user nothing is
         // focused, so that Space starts playback.
         let had_keyboard_focus = subject.is_some()
@@ -65,14 +64,14 @@ impl Root {
             (self.popup, self.pending_focus) = (None, (!returns_to_run && !is_focus_in_host).then_some(HEADING));
             window().scroll_to_with_x_and_y(0.0, 0.0);
         }
-        if page.look.has_selection() {
+        if page.view_state.has_selection() {
             // A list keeps the focus while the user goes through it.
-            let is_new_selection = selection_before != (page.look.subject(), page.look.inspected_event())
+            let is_new_selection = selection_before != (page.view_state.subject(), page.view_state.inspected_event())
                 || is_action && browser::has_element(".inspector .actions :focus");
             if is_new_selection && !browser::has_element(".next-events :focus, .pager :focus") {
                 self.pending_focus = Some(".inspector, .action-menu > *");
             }
-        } else if ![overlay_before, Overlay::None].contains(&page.look.overlay()) {
+        } else if ![overlay_before, Overlay::None].contains(&page.view_state.overlay()) {
             // Another panel has opened, so focus its heading.
             self.pending_focus = Some(".words [tabindex='-1'], .screen h1");
         }
@@ -80,15 +79,15 @@ impl Root {
             self.pending_focus = Some(".panel-tabs [aria-pressed=true]");
         }
         // Only a glossary term or a rule is marked as `SEARCH_TARGET`. Other search results open a whole panel.
-        let has_search_mark = page.look.searched_term_index.is_some()
+        let has_search_mark = page.view_state.searched_term_index.is_some()
             || page.protocol_view.found_rule.is_some() && page.screen().is_none();
         self.pending_focus = target_selector
             .filter(|&target_selector| target_selector != SEARCH_TARGET || has_search_mark)
             .or(self.pending_focus);
-        if is_closing && overlay_before != page.look.overlay() {
+        if is_closing && overlay_before != page.view_state.overlay() {
             self.closed_panel = Some(overlay_before);
         }
-        if had_keyboard_focus && !page.look.has_selection() {
+        if had_keyboard_focus && !page.view_state.has_selection() {
             self.closed_selection = subject;
         }
         redraw
@@ -122,7 +121,9 @@ impl Root {
             ) => Some(".walkthrough-editor .steps [aria-current]; .walkthrough-editor h1"),
             AppMsg::Practice(PracticeMsg::Answer(AnswerMsg::Submit | AnswerMsg::Back)) => Some(FEEDBACK_SELECTOR),
             AppMsg::Assignment(msg) => focus_after(msg),
-            AppMsg::Page(PageMsg::Effect(Effect::SetViewpoint(Some(_)))) if self.app.page().look.has_selection() => {
+            AppMsg::Page(PageMsg::Effect(Effect::SetViewpoint(Some(_))))
+                if self.app.page().view_state.has_selection() =>
+            {
                 Some(".viewpoint [aria-pressed=true]")
             }
             AppMsg::Practice(PracticeMsg::Answer(AnswerMsg::Continue)) => Some("h1"),

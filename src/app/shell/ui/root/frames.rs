@@ -46,7 +46,7 @@ impl Root {
     /// more nodes plays, or in fast forward, it does nothing if they were refreshed recently.
     fn refresh_panels(&mut self) -> bool {
         let node_count = self.app.page().session().map_or(0, |session| session.sim().replicas());
-        let is_throttled = node_count >= LARGE_CLUSTER_NODES || self.app.page().time.pace() == Pace::Fast;
+        let is_throttled = node_count >= LARGE_CLUSTER_NODES || self.app.page().playback.pace() == Pace::Fast;
         let is_recent =
             || is_throttled && browser::now_ms() - self.panels_refreshed_ms < PANEL_MS_PER_NODE * f64::from(node_count);
         if !self.has_stale_panels || self.is_playing_through() && is_recent() {
@@ -87,7 +87,7 @@ impl Root {
     /// Recomputes the data that the components show.
     pub(super) fn refresh(&mut self) {
         if !self.is_playing_through() {
-            settings::apply(self.app.page().choices);
+            settings::apply(self.app.page().preferences);
         }
         self.leave_guard = self.app.has_unsaved_work().then(browser::ask_before_leaving);
         if !self.is_in_frame || !self.app.page().is_moving() {
@@ -119,7 +119,8 @@ impl Root {
         let callout = self.app.page().callout.as_ref().zip(self.main_viewport.layout.as_ref());
         self.bubble = callout
             .and_then(|(callout, layout)| place_bubble(callout, scene, layout, &self.main_viewport.motion.arrows()));
-        if let Some((compared_run, scene)) = self.app.page().beside.as_ref().zip(self.app.page().compared_scene()) {
+        if let Some((compared_run, scene)) = self.app.page().compared_run.as_ref().zip(self.app.page().compared_scene())
+        {
             self.compared_viewport.details.is_playing = self.main_viewport.details.is_playing;
             self.compared_viewport.lay_out(scene, compared_run.session().playhead_us(), &[]);
         }
@@ -133,13 +134,12 @@ impl Root {
         let node_terms = scenes.clone().flat_map(|scene| &scene.nodes).map(|node| node.term);
         let entry_terms = self.contents.table.iter().flat_map(|table| table.terms());
         let message_terms = scenes.flat_map(|scene| &scene.flights).map(|flight| flight.term);
-        let leader_terms = self.timeline.leaders.reigns.iter().rev().map(|reign| reign.term);
+        let leader_terms = self.timeline.leaders.periods.iter().rev().map(|period| period.term);
         node_terms.chain(entry_terms).chain(message_terms).chain(leader_terms)
     }
 
     pub(super) fn prefers_reduced_motion(&self) -> bool {
-        // `is_still` is the user's own setting, which overrides that of the system.
-        self.app.page().choices.is_still.or(browser::matches_media("(prefers-reduced-motion: reduce)"))
+        self.app.page().preferences.reduces_motion.or(browser::matches_media("(prefers-reduced-motion: reduce)"))
     }
 
     /// Measures the elements whose drawings depend on their size. Returns true if a size has changed.
@@ -151,8 +151,7 @@ impl Root {
         let sizes = self.sizes.updated();
         let has_changed = std::mem::replace(&mut self.sizes, sizes) != sizes;
         let has_main_resized = self.main_viewport.measure();
-        // `beside` is the second run of a comparison.
-        let has_compared_resized = self.app.page().beside.is_some() && self.compared_viewport.measure();
+        let has_compared_resized = self.app.page().compared_run.is_some() && self.compared_viewport.measure();
         has_changed || has_main_resized || has_compared_resized
     }
 
@@ -187,7 +186,7 @@ impl Root {
     pub(super) fn animate(&mut self, ctx: &Context<Self>, now_ms: f64) {
         let mut needs_frame = self.app.page().is_moving();
         let has_reduced_motion = self.prefers_reduced_motion();
-        let wave = self.app.page().time.travelling_wave();
+        let wave = self.app.page().playback.travelling_wave();
         if let (Some(playhead_us), Some(scene), Some(layout)) =
             (self.app.page().playhead_us(), &self.app.page().scene, &self.main_viewport.layout)
         {
@@ -209,7 +208,7 @@ impl Root {
             }
         }
         if let (Some(compared_run), Some(scene), Some(layout)) =
-            (&self.app.page().beside, self.app.page().compared_scene(), &self.compared_viewport.layout)
+            (&self.app.page().compared_run, self.app.page().compared_scene(), &self.compared_viewport.layout)
         {
             let playhead_us = compared_run.session().playhead_us();
             needs_frame |= self.compared_viewport.motion.draw(scene, layout, playhead_us, now_ms, has_reduced_motion);

@@ -14,7 +14,7 @@ impl Root {
         let on_log_msg = self.callbacks.page.reform(PageMsg::CheckLogs);
         let notice = self.callbacks.notice(self.app.page());
         // Show the report if the user has asked for it, or if the logs could not be read.
-        let (Ok(replay), false) = (&imported_logs.read, imported_logs.shows_report) else {
+        let (Ok(replay), false) = (&imported_logs.replay, imported_logs.shows_report) else {
             return html! {
                 <main key={language().code()} class="screen log-report">
                     { self.header() }

@@ -1,8 +1,5 @@
 //! Translates the user's input into messages for the model: clicks in the cluster view, keys, the header's buttons, and
 //! the button in a notice. Input that changes only the root's own state, such as hovering, is handled here.
-//!
-//! In the page's model, `school` is the lesson player, `look` the state of the view, and `choices` the display
-//! preferences.
 
 use super::Root;
 use crate::app::common::model::route::Screen;
@@ -16,7 +13,7 @@ use crate::app::shell::ui::header::{HeaderMsg, focus_target};
 use crate::app::shell::ui::settings;
 use crate::app::stage::cluster::model::actions::Selected;
 use crate::app::stage::cluster::ui::svg::ClusterInput;
-use crate::app::stage::playback::model::player::TimeMsg;
+use crate::app::stage::playback::model::player::PlaybackMsg;
 use crate::app::stage::run::model::branch_message::BranchMsg;
 use crate::app::stage::run::model::effect::{Effect, Redraw};
 use crate::app::stage::run::model::toolbar::ToolbarMsg;
@@ -29,7 +26,7 @@ use wasm_bindgen::JsCast;
 impl Root {
     /// Whether a lesson asks for a node, so that selecting one answers the question.
     pub(super) fn asks_for_node(&self) -> bool {
-        self.app.page().school.course().is_some_and(|course| {
+        self.app.page().lesson_player.course().is_some_and(|course| {
             // One kind of chapter has the student pick the nodes of two majorities, to see that they overlap.
             let is_picking_majorities = course.is_open() && course.majorities().is_some();
             is_picking_majorities || course.has_question() && course.is_about_nodes()
@@ -46,14 +43,14 @@ impl Root {
                 return self.redraw();
             }
             // Playback pauses, so that the message does not arrive while it is being dragged.
-            ClusterInput::Grab if self.app.page().is_moving() => Effect::Playback(TimeMsg::PlayPause),
+            ClusterInput::Grab if self.app.page().is_moving() => Effect::Playback(PlaybackMsg::PlayPause),
             ClusterInput::Grab => return Redraw::Nothing,
             ClusterInput::Select(Selected::Node(id)) if self.app.page().toolbar.tool().is_some() => {
                 Effect::Toolbar(ToolbarMsg::Pick(id))
             }
-            ClusterInput::Select(selection) => Effect::View(ViewMsg::Choose(Some(selection))),
+            ClusterInput::Select(selection) => Effect::View(ViewMsg::Select(Some(selection))),
             ClusterInput::Act(action) => Effect::Act(action),
-            ClusterInput::Background => Effect::View(ViewMsg::Choose(None)),
+            ClusterInput::Background => Effect::View(ViewMsg::Select(None)),
         };
         self.send(effect)
     }
@@ -65,7 +62,7 @@ impl Root {
             Key::Shortcut(Shortcut::Escape) if self.popup.take().is_some() => return Redraw::All,
             _ if key_message(self.app.page(), key).is_some() => return self.send(AppMsg::Key(key)),
             Key::Enter => {
-                let selector = if self.app.page().look.has_selection() {
+                let selector = if self.app.page().view_state.has_selection() {
                     ".inspector .primary"
                 } else {
                     ".primary, .transport .next"
@@ -100,7 +97,7 @@ impl Root {
             HeaderMsg::Prefer(preference) => {
                 self.send(PageMsg::SetPreference(preference));
                 // In presentation mode, *Settings* closes after a change.
-                self.popup.take_if(|_| self.app.page().choices.is_projector);
+                self.popup.take_if(|_| self.app.page().preferences.is_presenting);
             }
             HeaderMsg::Language(language_code) => {
                 settings::set_language(language_code);
@@ -125,7 +122,7 @@ impl Root {
                 return Redraw::Nothing;
             }
             // Skipping ahead has not reached its condition in time, so skip further.
-            Some(Notice::NotYet(_)) => Effect::Playback(TimeMsg::WaitOn),
+            Some(Notice::NotYet(_)) => Effect::Playback(PlaybackMsg::KeepWaiting),
             Some(Notice::NoLesson | Notice::LessonOver) => Effect::Toggle(Overlay::Screen(Screen::Lessons)),
             Some(Notice::LeftLesson) => return self.send(PageMsg::Navigate(NavigationMsg::ResumeLesson)),
             _ => Effect::Runs(RunsMsg::Back),

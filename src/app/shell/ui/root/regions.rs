@@ -1,8 +1,5 @@
 //! Renders the regions that show a run: the toolbar, the cluster view, the list of steps, the footer with the timeline,
 //! and the panels. It also selects the CSS grid that arranges them, and renders the printed sheet.
-//!
-//! In the page's model, `source()` supplies the content of the regions, `school` is the lesson player, `beside` the run
-//! that is shown for comparison, and `choices` the display preferences.
 
 use super::Root;
 use crate::app::common::ui::browser;
@@ -88,7 +85,7 @@ impl Root {
                     layout={layout.clone()}
                     motion={self.main_viewport.motion.clone()}
                     selected={self.app.page().protocol_view.selected()}
-                    size={self.is_printing.then(|| (layout.ground().width, layout.ground().height))}
+                    size={self.is_printing.then(|| (layout.area().width, layout.area().height))}
                     filtered_count={source.hidden_message_count()}
                     pointed={self.pointed_nodes.union(self.app.page().toolbar.picked_nodes())}
                     annotation={menu.or(callout).unwrap_or_default()}
@@ -166,7 +163,9 @@ impl Root {
             hovered_message: self.pointed_message,
             diagram_size: sizes.diagram_size,
             rem: sizes.rem,
-            has_table_room: fits_workspace(sizes.screen_rem()) && page.session().is_some() && page.beside.is_none(),
+            has_table_room: fits_workspace(sizes.screen_rem())
+                && page.session().is_some()
+                && page.compared_run.is_none(),
             callbacks: &callbacks.panels,
             on_effect: &callbacks.effect,
         }
@@ -200,7 +199,7 @@ impl Root {
         // A small screen on its side has the table below the text, unless the text needs the whole height.
         let has_three_columns = run.lesson_player.course().is_some()
             || matches!(self.arrangement, Arrangement::Tabs(_))
-            || page.choices.is_projector
+            || page.preferences.is_presenting
             || !is_embedded && self.sizes.screen_rem().1 < LOW_SCREEN_REM;
         classes!(
             arrangement_classes,
@@ -218,7 +217,7 @@ impl Root {
 
     /// The content that is printed below the picture: the time, all logs and the link, or a lesson's handout.
     pub(super) fn print_sheet(&self, session: &Session) -> Html {
-        if let Some(course) = self.app.page().school.latest().filter(|course| course.is_lesson()) {
+        if let Some(course) = self.app.page().lesson_player.latest().filter(|course| course.is_lesson()) {
             return lesson_sheet(course, session);
         }
         let withheld = self.app.page().context().withheld();

@@ -1,7 +1,4 @@
 //! Renders the page's content: either a [`Screen`], such as *Lessons* or *Help*, or the run with its regions.
-//!
-//! Of the page's fields, `look` is the view state, `school` the lesson player, `beside` the run that is shown for
-//! comparison, and `hunting` the search for a safety violation.
 
 use super::Root;
 use crate::app::common::model::route::{Screen, Subject};
@@ -62,11 +59,11 @@ impl Root {
             return screen;
         }
         let (page, callbacks) = (self.app.page(), &self.callbacks);
-        let is_protocol_view = page.look.is_close;
+        let is_protocol_view = page.view_state.is_protocol_view;
         let inspection = self.contents.inspection.as_deref();
-        let is_lesson_without_task = page.school.course().is_some() && !page.school.has_task();
+        let is_lesson_without_task = page.lesson_player.course().is_some() && !page.lesson_player.has_task();
         let outline = outline(page.context()).filter(|_| !is_protocol_view);
-        let has_two_runs = page.beside.is_some() && page.explanation().is_none();
+        let has_two_runs = page.compared_run.is_some() && page.explanation().is_none();
         let has_own_grid = has_two_runs || outline.is_some();
         let class = classes!(
             "page",
@@ -77,17 +74,17 @@ impl Root {
             story_classes(page.context()),
             page.source().controls().is_by_hand.then_some("by-hand"),
             has_drawer(page).then_some("with-drawer"),
-            (page.look.overlay() == Overlay::Walkthrough && page.beside.is_none()).then_some("authoring"),
-            (page.look.overlay() == Overlay::STATE_EDITOR).then_some("setting-up"),
-            page.school.has_task().then_some("with-task"),
+            (page.view_state.overlay() == Overlay::Walkthrough && page.compared_run.is_none()).then_some("authoring"),
+            (page.view_state.overlay() == Overlay::STATE_EDITOR).then_some("setting-up"),
+            page.lesson_player.has_task().then_some("with-task"),
             is_lesson_without_task.then_some("with-lesson"),
-            page.look.question_ending.map(|_| "with-question"),
+            page.view_state.question_ending.map(|_| "with-question"),
             page.context().withholds_controls().then_some("question-only"),
             page.context().shown_question().map(|_| "open-question"),
-            page.school.course().map(|_| "with-chapter"),
+            page.lesson_player.course().map(|_| "with-chapter"),
             page.context().hides_transport().then_some("narrating"),
             // Two runs side by side are "two", and also a "pair" if a lesson has set up the comparison.
-            page.beside.as_ref().filter(|compared_run| compared_run.is_from_lesson()).map(|_| "pair"),
+            page.compared_run.as_ref().filter(|compared_run| compared_run.is_from_lesson()).map(|_| "pair"),
             has_two_runs.then_some("two"),
             page.explanation().map(|_| "explaining"),
         );
@@ -119,7 +116,7 @@ impl Root {
                         &callbacks.page.reform(PageMsg::Why),
                     ) }
                 }
-                if page.session().is_some() && !page.look.is_setting_up() {
+                if page.session().is_some() && !page.view_state.is_setting_up() {
                     { self.retained_region(|| self.footer()) }
                     { self.retained_region(|| self.panels()) }
                     { story_regions(page.context()) }
@@ -165,8 +162,8 @@ impl Root {
         let class = || {
             classes!(
                 story_classes(page.context()),
-                page.school.course().map(|_| "with-chapter"),
-                page.look.is_close.then_some("protocol"),
+                page.lesson_player.course().map(|_| "with-chapter"),
+                page.view_state.is_protocol_view.then_some("protocol"),
             )
         };
         self.slide.as_ref().and_then(|slide| slide.view(class())).unwrap_or_default()
@@ -202,7 +199,7 @@ impl Root {
         }
         let (class, content) = match page.screen()? {
             Screen::LogReport | Screen::LogReplay => {
-                return page.traced.as_deref().map(|imported_logs| self.imported_log_view(imported_logs));
+                return page.imported_logs.as_deref().map(|imported_logs| self.imported_log_view(imported_logs));
             }
             Screen::StateEditor => return None,
             Screen::Welcome => {
@@ -213,24 +210,27 @@ impl Root {
                 let has_reduced_motion = self.prefers_reduced_motion();
                 ("welcome", html! { <Welcome {has_reduced_motion} {on_sandbox} {on_election} /> })
             }
-            Screen::Help => ("sectioned", help_page(page.look.searched_term_index)),
+            Screen::Help => ("sectioned", help_page(page.view_state.searched_term_index)),
             Screen::CheckLogs => ("log-start", check_logs::ui::start::screen(&callbacks.effect)),
             Screen::WhatIf => {
                 let (context, send) = (callbacks.panel_context(page)?, callbacks.page.reform(PageMsg::WhatIf));
                 let on_search = callbacks.page.reform(PageMsg::FindViolation);
-                ("what-if", what_if::ui::screen::screen(&page.what_if, &page.hunting, &context, &send, on_search))
+                (
+                    "what-if",
+                    what_if::ui::screen::screen(&page.what_if, &page.violation_search, &context, &send, on_search),
+                )
             }
             Screen::PathEnd => {
                 ("sectioned lessons", path_summary(&place_states.lessons, &StudentRecord::load(&Browser)))
             }
             Screen::Lessons => {
-                let unfinished_course = page.school.open_course().filter(|course| !course.is_over());
+                let unfinished_course = page.lesson_player.open_course().filter(|course| !course.is_over());
                 let open_lesson = unfinished_course.map(|course| (course.title().to_owned(), course.section()));
                 let lesson_list = html! {
                     <Lessons
                         lessons={place_states.lessons.clone()}
                         search={place_states.search_text.clone()}
-                        is_protocol_view={page.look.is_close}
+                        is_protocol_view={page.view_state.is_protocol_view}
                         student_record={StudentRecord::load(&Browser)}
                         earlier_runs={Rc::from(page.runs.saved(&Browser))}
                         {open_lesson}
@@ -258,10 +258,10 @@ impl Root {
         }
         let share_target = match self.app.shared_route() {
             Some(route) => ShareTarget::Link(address::shared(&route)),
-            None => ShareTarget::Run { is_open: self.app.page().look.overlay() == Overlay::Share },
+            None => ShareTarget::Run { is_open: self.app.page().view_state.overlay() == Overlay::Share },
         };
         let current_place = if self.app.awaits_lesson() { Place::Lessons } else { self.app.page().current_place() };
-        Header { current_place, popup: self.popup, preferences: self.app.page().choices, share_target }
+        Header { current_place, popup: self.popup, preferences: self.app.page().preferences, share_target }
             .view(&self.callbacks.root.reform(RootMsg::Header))
     }
 

@@ -45,8 +45,8 @@ pub struct Bubble {
 /// The ends of the pointer from a bubble to its node. It starts `inset` inside the bubble, as near to the node as
 /// possible, and ends on the node's edge.
 fn tail(rect: Rect, speaker: &NodePosition, inset: f64) -> [Point; 2] {
-    let root = rect.nearest_point(speaker.at, inset);
-    [root, interpolate(speaker.at, root, speaker.radius / distance(speaker.at, root))]
+    let root = rect.nearest_point(speaker.centre, inset);
+    [root, interpolate(speaker.centre, root, speaker.radius / distance(speaker.centre, root))]
 }
 
 /// The narrowest heading and reason for each number of lines, the most lines first.
@@ -75,17 +75,18 @@ fn places_around(
 
 /// Wraps and places a callout. `None` if it does not fit beside its node.
 pub fn place_bubble(callout: &Callout, scene: &Scene, layout: &SceneLayout, arrows: &Arrows) -> Option<Bubble> {
-    let (rem, node_index) = (layout.ground().rem, scene.nodes.iter().position(|node| node.id == callout.node)?);
-    let node_layout = layout.nodes.get(node_index).filter(|_| layout.ground().width >= PICTURE_WIDTH_MIN_PX)?;
-    let (speaker, font_size, taken_areas) = (&layout.spots[node_index], FONT_REM * rem, layout.reserved_areas(scene));
+    let (rem, node_index) = (layout.area().rem, scene.nodes.iter().position(|node| node.id == callout.node)?);
+    let node_layout = layout.nodes.get(node_index).filter(|_| layout.area().width >= PICTURE_WIDTH_MIN_PX)?;
+    let (speaker, font_size, taken_areas) =
+        (&layout.positions[node_index], FONT_REM * rem, layout.reserved_areas(scene));
     let is_free = |&rect: &Rect| {
         let [root, tip] = tail(rect, speaker, 0.7 * rem);
         let tail_parts = [0.3, 0.5, 0.7].map(|fraction| Rect::square(interpolate(root, tip, fraction), 2.0));
         let (half_width, half_height) = rect.half_size;
         let covers = |area: &Rect| area.overlaps(&rect) || tail_parts.iter().any(|part| area.overlaps(part));
         layout.is_between_nodes(rect)
-            && 2.0 * half_width < layout.ground().width - rem
-            && rect.distance(speaker.at) >= speaker.measures.outer
+            && 2.0 * half_width < layout.area().width - rem
+            && rect.distance(speaker.centre) >= speaker.measures.outer_radius
             && !taken_areas.iter().any(covers)
             && !layout.is_on_wall(scene, rect)
             && layout.partition_lines.crossings(root, tip).next().is_none()
@@ -105,11 +106,11 @@ pub fn place_bubble(callout: &Callout, scene: &Scene, layout: &SceneLayout, arro
             Some(Bubble { rect, font_size, heading: heading.clone(), reason: reason.clone(), tail })
         })
     };
-    let reach = |tail_rem: f64| speaker.measures.outer + tail_rem * rem;
+    let reach = |tail_rem: f64| speaker.measures.outer_radius + tail_rem * rem;
     let around_node = || {
         [TAIL_REM].into_iter().chain(LONG_TAILS_REM).find_map(|tail_rem| {
             first_fit(&|half_size| {
-                let places = places_around(speaker.at, half_size, reach(tail_rem));
+                let places = places_around(speaker.centre, half_size, reach(tail_rem));
                 places.map(|rect| rect.moved_inside(layout.picture_size)).find(is_free)
             })
         })

@@ -62,7 +62,10 @@ fn a_callout_covers_no_node_arrow_label_or_ballot_and_fits_in_a_sandbox_with_up_
                         && arrow.label_area(arrow.progress(layout.at_us)).is_none_or(|label| !label.overlaps(&rect))
                 };
                 heading.len() + reason.len() <= LINES_MAX
-                    && scene_layout.spots.iter().all(|position| rect.distance(position.at) > position.measures.ring)
+                    && scene_layout
+                        .positions
+                        .iter()
+                        .all(|position| rect.distance(position.centre) > position.measures.timer_radius)
                     && scene_layout.nodes.iter().flat_map(|node| &node.notes).all(|(_, note)| !note.overlaps(&rect))
                     && layout.arrows.iter().all(|arrow| is_visible(arrow))
             };
@@ -85,7 +88,8 @@ fn a_callout_covers_no_partition_and_no_blocked_link() {
         let callout = Callout::for_last_event(&session).unwrap();
         let (cut_off, rest) = (0..5).partition(|&index| index == other.index());
         let groups = vec![Group { nodes: cut_off, has_client: false }, Group { nodes: rest, has_client: true }];
-        let links = session.sim().ids().filter(|&id| id != other).map(|to| Link { from: other, to, takes: None });
+        let links =
+            session.sim().ids().filter(|&id| id != other).map(|to| Link { from: other, to, latency_text: None });
         let scenes = [Scene { groups, ..scene(&session) }, Scene { links: links.collect(), ..scene(&session) }];
         for (scene, (width, height, rem)) in scenes.iter().flat_map(|scene| AREAS.map(|area| (scene, area))) {
             let layout = SceneLayout::new(scene, &StageArea { width, height, rem, has_nav: false, has_client: true });

@@ -5,7 +5,7 @@
 
 use super::content::{BeatText, Button, ButtonStyle, Card};
 use crate::app::common::view::wording::{self, language};
-use crate::app::stage::playback::model::player::TimeMsg;
+use crate::app::stage::playback::model::player::PlaybackMsg;
 use crate::app::stage::run::model::context::RunContext;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::lesson_player::LessonMsg;
@@ -44,7 +44,7 @@ fn beat_text(passage: Passage<'_>, course: &Course, session: &Session) -> Option
 /// *Continue*, and *Play* or *Pause*.
 pub fn reading_buttons(run: RunContext<'_>) -> Vec<Button> {
     let playback_button = if run.is_playing_beats() {
-        Button::new(ButtonStyle::Playback, label!("welcome-pause"), Effect::Playback(TimeMsg::PlayPause))
+        Button::new(ButtonStyle::Playback, label!("welcome-pause"), Effect::Playback(PlaybackMsg::PlayPause))
     } else {
         Button::new(ButtonStyle::Playback, label!("welcome-play"), Effect::PlayBeats)
     };

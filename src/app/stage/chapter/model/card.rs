@@ -15,7 +15,7 @@ use crate::app::common::view::changes::last_notable_change;
 use crate::app::common::view::counterexample::counterexample_link;
 use crate::app::common::view::wording::{self, language};
 use crate::app::stage::narration::view::summary::{Narration, headline_with_reason};
-use crate::app::stage::playback::model::player::TimeMsg;
+use crate::app::stage::playback::model::player::PlaybackMsg;
 use crate::app::stage::playback::model::speed::word_count;
 use crate::app::stage::run::model::branch_message::BranchMsg;
 use crate::app::stage::run::model::context::RunContext;
@@ -47,7 +47,7 @@ const fn button(style: ButtonStyle, text: String, msg: LessonMsg) -> Button {
 pub fn card(run: RunContext<'_>, narration: &Narration) -> Option<Card> {
     let session = run.session?;
     if let Some(course) = run.lesson_player.course() {
-        let is_playing = run.playback.is_going() && !course.has_task();
+        let is_playing = run.playback.is_active() && !course.has_task();
         let is_resumed = course.has_task() && run.is_resumed_attempt;
         let has_changed_setting = run.challenge_attempt().is_some_and(|attempt| attempt.setting_index > 0);
         let has_tried = is_resumed || course.has_task() && (run.to_undo().is_some() || has_changed_setting);
@@ -62,8 +62,8 @@ pub fn card(run: RunContext<'_>, narration: &Narration) -> Option<Card> {
             // *Continue* takes the place of the button that would give up the task.
             card.buttons
                 .retain(|button| !matches!(button.effect, Effect::Lesson(LessonMsg::Next | LessonMsg::Guess(_))));
-            if !run.playback.is_going() {
-                let play_effect = Effect::Playback(TimeMsg::PlayPause);
+            if !run.playback.is_active() {
+                let play_effect = Effect::Playback(PlaybackMsg::PlayPause);
                 card.buttons
                     .insert(0, Button::new(ButtonStyle::Secondary, label!("lessons-see-what-happens"), play_effect));
             }
@@ -138,10 +138,10 @@ fn link_question_card(run: RunContext<'_>, session: &Session, question: &Chapter
 
 /// The same card while the run plays towards the question, which cannot be answered yet.
 fn watching_card(run: RunContext<'_>, session: &Session, question: &Chapter) -> Card {
-    let play_text = if run.playback.is_going() { label!("page-pause") } else { label!("page-continue") };
+    let play_text = if run.playback.is_active() { label!("page-pause") } else { label!("page-continue") };
     let buttons = vec![
         Button::new(ButtonStyle::Secondary, label!("page-back-to-the-question"), Effect::BackToQuestion),
-        Button::new(ButtonStyle::Secondary, play_text, Effect::Playback(TimeMsg::PlayPause)),
+        Button::new(ButtonStyle::Secondary, play_text, Effect::Playback(PlaybackMsg::PlayPause)),
     ];
     Card { choices: Vec::new(), buttons, ..link_question_card(run, session, question) }
 }

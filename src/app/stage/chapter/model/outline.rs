@@ -33,7 +33,7 @@ fn is_chapter_finished(run: RunContext<'_>, course: &Course) -> bool {
     !awaits_result
         && !course.precedes_exercise()
         && run.lesson_player.unfinished_passage().is_none()
-        && !run.playback.is_going()
+        && !run.playback.is_active()
 }
 
 /// The lines of the outline; `None` if the lesson has none. In the exercise in which the student puts the steps of the

@@ -22,7 +22,7 @@ pub enum Selected {
     Link(ReplicaId, ReplicaId),
     /// A client, counted from 0.
     Client(u8),
-    /// The network partition, also known as `Selected::Partition`.
+    /// The network partition.
     Partition,
 }
 
@@ -31,7 +31,7 @@ pub enum Selected {
 pub enum ClusterAction {
     Crash(ReplicaId),
     /// Restarts a node, with an empty disk if `is_wiped`.
-    Start {
+    Restart {
         node: ReplicaId,
         is_wiped: bool,
     },
@@ -45,7 +45,7 @@ pub enum ClusterAction {
         votes: bool,
     },
     /// Transfers leadership to a node.
-    HandOver(ReplicaId),
+    TransferLeadership(ReplicaId),
     /// The client reads.
     Read,
     /// Replaces one voter with another node.
@@ -54,7 +54,7 @@ pub enum ClusterAction {
         by: ReplicaId,
     },
     /// Partitions some nodes from the rest.
-    CutOff {
+    Partition {
         nodes: ReplicaSet,
         with_client: bool,
     },
@@ -68,7 +68,7 @@ pub enum ClusterAction {
     /// The client writes the next value.
     Write,
     /// Starts or stops continuous writes.
-    WriteSteadily(bool),
+    WriteContinuously(bool),
     Deliver(FlightName),
     /// Holds or releases a message.
     Hold {
@@ -76,7 +76,7 @@ pub enum ClusterAction {
         is_held: bool,
     },
     Drop(FlightName),
-    /// Heals the partition. `ClusterAction::Heal` is an alias.
+    /// Heals the partition.
     Heal,
     Duplicate(FlightName),
 }
@@ -121,7 +121,7 @@ pub(crate) fn commands_for_client(session: &Session, action: ClusterAction, clie
         || sim.clients().is_empty().then(|| Command::AddClient { options: ClientOptions::default() });
     match action {
         ClusterAction::Crash(replica) => vec![Command::Crash { replica, keep_unflushed: false }],
-        ClusterAction::Start { node: replica, is_wiped } => vec![Command::Restart { replica, is_wiped }],
+        ClusterAction::Restart { node: replica, is_wiped } => vec![Command::Restart { replica, is_wiped }],
         ClusterAction::Resume(replica) => vec![Command::Resume { replica }],
         ClusterAction::TimeOut(replica) => {
             sim.campaign(replica).map(|event| Command::RunNow { event }).into_iter().collect()
@@ -139,11 +139,11 @@ pub(crate) fn commands_for_client(session: &Session, action: ClusterAction, clie
                 .into_iter()
                 .collect()
         }
-        ClusterAction::HandOver(to) => {
+        ClusterAction::TransferLeadership(to) => {
             sim.leader().map(|(replica, _)| Command::Transfer { replica, to: Some(to) }).into_iter().collect()
         }
         ClusterAction::Read => add_first_client().into_iter().chain([Command::ClientRead { client, key: 0 }]).collect(),
-        ClusterAction::CutOff { nodes, with_client } => {
+        ClusterAction::Partition { nodes, with_client } => {
             let new_side = sim.groups().last() + 1;
             let should_move =
                 |id: ReplicaId| if client_number(id).is_some() { with_client } else { nodes.contains(id) };
@@ -169,7 +169,7 @@ pub(crate) fn commands_for_client(session: &Session, action: ClusterAction, clie
             let write = Command::ClientRequest { client, key: 0, value };
             add_first_client().into_iter().chain([write]).collect()
         }
-        ClusterAction::WriteSteadily(is_on) => {
+        ClusterAction::WriteContinuously(is_on) => {
             let set_rate = Command::SetRate { client, every_us: if is_on { WRITE_INTERVAL_US } else { 0 } };
             add_first_client().into_iter().chain([set_rate]).collect()
         }

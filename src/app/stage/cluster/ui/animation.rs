@@ -227,7 +227,8 @@ impl Motion {
         delivered_messages: &[MessageId],
     ) {
         let state = &mut *self.state.borrow_mut();
-        let same_layout = state.prepared_for.as_ref().filter(|(_, old_layout)| old_layout.spots == layout.spots);
+        let same_layout =
+            state.prepared_for.as_ref().filter(|(_, old_layout)| old_layout.positions == layout.positions);
         let is_same_scene = same_layout.is_some_and(|(old_scene, _)| old_scene == scene);
         let is_crowded = scene.nodes.len() > DETAILED_NODES_MAX;
         // The marks and the labels also depend on the nodes' notes, and on how far the arrows have come.
@@ -238,7 +239,11 @@ impl Motion {
         let previous_arrows = same_layout.map(|_| state.arrows.clone()).unwrap_or_default();
         // The arrows of a new layout appear without animation, as if they had begun to grow long ago.
         let since_ms = same_layout.is_none().then_some(f64::MIN);
-        if state.prepared_for.as_ref().is_some_and(|(_, old_layout)| old_layout.spots.len() + 1 == layout.spots.len()) {
+        if state
+            .prepared_for
+            .as_ref()
+            .is_some_and(|(_, old_layout)| old_layout.positions.len() + 1 == layout.positions.len())
+        {
             state.rearranged_ms = Some(browser::now_ms());
         }
         state.prepared_for = Some((scene.clone(), layout.clone()));
@@ -324,9 +329,8 @@ impl Motion {
             }
         }
         for (node_index, node) in scene.nodes.iter().enumerate() {
-            // A node's `fuse` is its running timer, drawn as a ring that burns down.
             let (Some(timer_ring), Some(refs), Some(spot)) =
-                (node.fuse, state.nodes.get(node_index).cloned(), layout.spots.get(node_index))
+                (node.timer, state.nodes.get(node_index).cloned(), layout.positions.get(node_index))
             else {
                 continue;
             };
@@ -343,7 +347,7 @@ impl Motion {
             let remaining_fraction =
                 if is_coarse { (timer_ring.left(at_us) * 4.0).ceil() / 4.0 } else { timer_ring.left(at_us) * growth }
                     .max(0.004);
-            let (timer_radius, node_radius) = (spot.measures.ring, spot.radius);
+            let (timer_radius, node_radius) = (spot.measures.timer_radius, spot.radius);
             // Among many small timers, a change of less than a pixel is not worth a repaint.
             if skips_small_changes
                 && (remaining_fraction - timer_animation.drawn_fraction).abs() * std::f64::consts::TAU * timer_radius

@@ -13,12 +13,11 @@ const NARROWING_PER_BAND: f64 = 0.5;
 
 /// Draws at most two bands, such as two majorities. Each is a thick line through its nodes, named in an upper corner.
 pub fn bands(groups: &[Band], scene: &Scene, layout: &SceneLayout) -> Html {
-    let area = layout.ground();
+    let area = layout.area();
     let draw_band = |(band, index): (&Band, u8)| {
-        // `spots` has each node's position.
-        let members = scene.nodes.iter().zip(&layout.spots).filter(|(node, _)| band.nodes.contains(node.id));
+        let members = scene.nodes.iter().zip(&layout.positions).filter(|(node, _)| band.nodes.contains(node.id));
         let points: Vec<_> =
-            order_along_band(members.map(|(_, position)| position.at).collect()).into_iter().map(point).collect();
+            order_along_band(members.map(|(_, position)| position.centre).collect()).into_iter().map(point).collect();
         let width = (FIRST_BAND_WIDTH - NARROWING_PER_BAND * f64::from(index)) * layout.radius;
         // The first name is in the right corner and the second in the left, each 0.75 rem from the edge.
         let name_x = if index == 0 { area.width - 0.75 * area.rem } else { 0.75 * area.rem };

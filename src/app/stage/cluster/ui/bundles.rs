@@ -29,7 +29,7 @@ pub struct Bundles {
 
 /// The key of an arrow's bundle: its term, and whether it is a response.
 fn bundle_key(arrow: &Arrow) -> (u32, bool) {
-    (arrow.flight.term, matches!(arrow.flight.manner, MessageStyle::Response | MessageStyle::HeartbeatResponse))
+    (arrow.flight.term, matches!(arrow.flight.style, MessageStyle::Response | MessageStyle::HeartbeatResponse))
 }
 
 impl Bundles {

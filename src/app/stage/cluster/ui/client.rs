@@ -66,7 +66,7 @@ fn receipt_stack(receipts: &[Receipt], font_size: f64) -> Html {
 /// A client of a run without named ones. One of several has its number. The name of the only one says if it is waiting,
 /// or if its last outcome is unknown.
 fn anonymous_client(client: &scene::Client, number: u8, client_count: u8) -> NamedClient {
-    let name = match (client.is_unsure, client.waits) {
+    let name = match (client.is_unsure, client.is_waiting) {
         _ if client_count > 1 => (number + 1).to_string(),
         (true, _) => label!("client-caption-unsure"),
         (_, true) => label!("client-caption-waiting"),

@@ -87,10 +87,9 @@ impl DragProps {
         // election by hand, an arrow therefore wins if it is nearer than every node's body. The distance to an arrow is
         // negative on its mark, head or label.
         let is_nearer_than_nodes = |&(arrow_distance, _): &(f64, FlightName)| {
-            self.layout
-                .spots
-                .iter()
-                .all(|node_spot| arrow_distance.max(0.0) < distance(pointer_position, node_spot.at) - node_spot.radius)
+            self.layout.positions.iter().all(|node_spot| {
+                arrow_distance.max(0.0) < distance(pointer_position, node_spot.centre) - node_spot.radius
+            })
         };
         let is_for_arrow = ancestor(pointer, ".node").is_none()
             || self.is_by_hand && nearby_messages.first().is_some_and(is_nearer_than_nodes);

@@ -1,8 +1,6 @@
 //! Assembles the SVG of the cluster view from a [scene](crate::app::stage::cluster::view::scene::Scene) and its layout:
 //! partitions, links, messages, the client and the nodes. Yew creates the elements, and [`Motion`] then moves them in
 //! each frame.
-//!
-//! `layout.spots` are the positions of the nodes.
 
 use super::animation::Motion;
 use super::bands::bands;
@@ -103,7 +101,7 @@ pub fn ClusterView(props: &ClusterViewProps) -> Html {
             <Node
                 key={node.id.0}
                 node={node.clone()}
-                position={layout.spots[node_index]}
+                position={layout.positions[node_index]}
                 layout={layout.nodes[node_index].clone()}
                 refs={motion.node_refs(node_index)}
                 partition_letter={layout.side_letter(node_index)}
@@ -150,7 +148,7 @@ pub fn ClusterView(props: &ClusterViewProps) -> Html {
     // For speed, a large cluster merges its arrows into a few shared paths, `motion.bundles()`. Only those that the
     // user has selected, pointed at, manipulated or held remain separate elements.
     let has_own_elements = |arrow: &&Rc<Arrow>| {
-        !is_crowded || is_selected(arrow) || is_pointed(arrow) || arrow.flight.is_touched || arrow.flight.held.is_some()
+        !is_crowded || is_selected(arrow) || is_pointed(arrow) || arrow.flight.is_altered || arrow.flight.held.is_some()
     };
     let separate_arrows = arrows.arrows.iter().filter(has_own_elements);
     let (selected_labelled, other_labelled): (Vec<_>, Vec<_>) =
@@ -163,7 +161,7 @@ pub fn ClusterView(props: &ClusterViewProps) -> Html {
     if props.badges.iter().any(|badges| badges.fetch_waits_at.is_some()) {
         key.add(Symbol::WaitingFetch);
     }
-    let partition_input = |(nodes, with_client)| ClusterInput::Act(ClusterAction::CutOff { nodes, with_client });
+    let partition_input = |(nodes, with_client)| ClusterInput::Act(ClusterAction::Partition { nodes, with_client });
 
     html! {
         <svg
@@ -221,13 +219,13 @@ pub fn ClusterView(props: &ClusterViewProps) -> Html {
 /// the text at a node.
 fn notices(scene: &Scene, layout: &SceneLayout, hidden_count: usize) -> Html {
     let hidden_notice = if hidden_count > 0 { label!("arrow-hidden", count = hidden_count) } else { String::new() };
-    let lines = layout.notice_lines(format!("{}\n{hidden_notice}", scene.altered).trim());
+    let lines = layout.notice_lines(format!("{}\n{hidden_notice}", scene.changed_rules_notice).trim());
     let mut node_texts = layout.nodes.iter().flat_map(|node| node.text_areas());
     let is_crowded_out = node_texts.any(|area| lines.iter().any(|(_, rect)| rect.overlaps(&area)));
     let drawn_lines = lines.iter().map(|(line, rect)| {
         html! {
             <g transform={translation((rect.centre.0 - rect.half_size.0, rect.centre.1))}>
-                { text_line(line, 0.0, TEXT_REM * layout.ground().rem) }
+                { text_line(line, 0.0, TEXT_REM * layout.area().rem) }
             </g>
         }
     });

@@ -141,8 +141,7 @@ impl EntryAnimations {
     }
 
     /// Positions all entries for one frame, and removes those that have landed. `look_up_arrow` gives the progress of
-    /// an arrow and the time at which it appeared. With `is_still`, animations are off, and entries stay on their
-    /// arrows. Returns true while an entry is between the table and an arrow.
+    /// an arrow and the time at which it appeared. Returns true while an entry is between the table and an arrow.
     pub fn draw(
         &mut self,
         svg: &NodeRef,

@@ -15,7 +15,7 @@ const GAP: f64 = 0.9;
 
 /// A screen reader needs no key, because each message has a name.
 pub fn key_line(key: &Key, layout: &SceneLayout, colour_class: Classes) -> Option<Html> {
-    let (area, (_, top)) = (layout.ground(), layout.picture_size);
+    let (area, (_, top)) = (layout.area(), layout.picture_size);
     let font_size = TEXT_REM * area.rem;
     let item_width = |meaning: &str| (SYMBOL_WIDTH + line_width(meaning) + GAP) * font_size;
     let width = |items: &[(Symbol, String)]| items.iter().map(|(_, meaning)| item_width(meaning)).sum::<f64>();

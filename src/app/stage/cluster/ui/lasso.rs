@@ -130,8 +130,8 @@ fn is_on_background(event: &PointerEvent) -> bool {
 /// The nodes that a line separates from the rest, and whether the client is on their side. `None` if that would be no
 /// node or all nodes.
 fn separated_nodes(scene: &Scene, layout: &SceneLayout, line: &[Point]) -> Option<(ReplicaSet, bool)> {
-    // The line catches the nodes that it encloses or touches. `spots` has the position of every node.
-    let (node_indices, with_client) = layout.caught(line);
+    // The line catches the nodes that it encloses or touches.
+    let (node_indices, with_client) = layout.nodes_cut_off_by(line);
     let nodes: ReplicaSet = node_indices.into_iter().map(|node_index| scene.nodes[node_index].id).collect();
-    (!nodes.is_empty() && layout.spots.len() > nodes.len() as usize).then_some((nodes, with_client))
+    (!nodes.is_empty() && layout.positions.len() > nodes.len() as usize).then_some((nodes, with_client))
 }

@@ -30,7 +30,7 @@ pub fn link_line(
     on_press: Option<&Callback<ClusterInput>>,
 ) -> Option<Html> {
     let (from, to) = layout.link_ends(scene, link)?;
-    if link.takes.is_some() {
+    if link.latency_text.is_some() {
         return Some(html! {
             <g class="link" aria-hidden="true">
                 <path class="link-line" d={line(from, to)} />
@@ -64,7 +64,7 @@ pub fn link_line(
 
 /// Draws a follower's Fetch as a faint line, with its mark at the leader that holds it.
 pub fn waiting_fetch(scene: &Scene, layout: &SceneLayout, follower: &Node, leader: ReplicaId) -> Option<Html> {
-    let (from, to) = layout.link_ends(scene, &Link { from: follower.id, to: leader, takes: None })?;
+    let (from, to) = layout.link_ends(scene, &Link { from: follower.id, to: leader, latency_text: None })?;
     let radius = (FETCH_MARK_RADIUS * layout.radius).max(7.0);
     let centre = interpolate(to, from, (radius / distance(from, to).max(1.0)).min(0.5));
     let name = label!("fetch-waiting-name", from = follower.label.as_str(), to = scene.label_of(leader));

@@ -35,7 +35,7 @@ impl MessageProps {
 
     fn classes(&self, base_class: &'static str) -> Classes {
         let flight = &self.arrow.flight;
-        let style_class = match flight.manner {
+        let style_class = match flight.style {
             MessageStyle::Request => "ask",
             MessageStyle::Response => "answer",
             MessageStyle::Heartbeat => "heartbeat",
@@ -46,14 +46,14 @@ impl MessageProps {
             style_class,
             term_class(flight.term),
             match self.arrow.emphasis {
-                Emphasis::Normal => flight.is_quiet.then_some("routine"),
+                Emphasis::Normal => flight.is_routine.then_some("routine"),
                 Emphasis::Faded => Some("faded"),
                 Emphasis::Named => Some("narrated"),
             },
             self.is_selected.then_some("chosen"),
             self.is_pointed.then_some("pointed"),
             // The user has delayed, reordered, duplicated or held this message.
-            (flight.is_touched || flight.held.is_some()).then_some("yours")
+            (flight.is_altered || flight.held.is_some()).then_some("yours")
         )
     }
 
@@ -79,7 +79,7 @@ pub fn MessageArrow(props: &MessageProps) -> Html {
         None => (!flight.label.is_empty() && !props.is_arriving).then_some("img"),
     };
     // Heartbeats would be too many tab stops. The list of next events reaches them.
-    let tabindex = onclick.as_ref().map(|_| if flight.is_quiet { "-1" } else { "0" });
+    let tabindex = onclick.as_ref().map(|_| if flight.is_routine { "-1" } else { "0" });
     let hover = |message| props.on_press.reform(move |_| ClusterInput::Hover(message));
     html! {
         <g

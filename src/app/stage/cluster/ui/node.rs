@@ -41,7 +41,7 @@ pub struct NodeProps {
 pub fn Node(props: &NodeProps) -> Html {
     let NodeProps { node, badges, vote, position, layout, refs, on_press, .. } = props;
     let (radius, rem, measures) = (position.radius, layout.sizes.rem, &position.measures);
-    let (role_word, has_timer, timer_radius) = (node.word, node.fuse.is_some(), measures.ring);
+    let (role_word, has_timer, timer_radius) = (node.state_word, node.timer.is_some(), measures.timer_radius);
     let has_words = layout.sizes.has_words();
     let selection = Selected::Node(node.id);
     let onclick = on_press.reform(move |event: MouseEvent| {
@@ -56,7 +56,7 @@ pub fn Node(props: &NodeProps) -> Html {
         node.is_observer.then_some("observes"),
         props.is_selected.then_some("chosen"),
         props.is_referenced.then_some("referenced"),
-        node.is_broken.then_some("broken"),
+        node.is_in_violation.then_some("broken"),
         badges.last_heard.as_ref().map(|_| "remote"),
     );
     let vote_text = vote.clone().map(|name| label!("node-voted-for", node = name));
@@ -87,7 +87,7 @@ pub fn Node(props: &NodeProps) -> Html {
         <g
             {class}
             ref={refs.node.clone()}
-            transform={translation(position.at)}
+            transform={translation(position.centre)}
             role="button"
             tabindex="0"
             aria-disabled={props.is_disabled.then_some("true")}
@@ -96,7 +96,7 @@ pub fn Node(props: &NodeProps) -> Html {
             data-node={node.id.to_string()}
             {onclick}
         >
-            <circle class="target" r={px(measures.outer.max(22.0))} />
+            <circle class="target" r={px(measures.outer_radius.max(22.0))} />
             if has_timer {
                 <path class="fuse" ref={refs.timer_arc.clone()} />
             }

@@ -39,7 +39,7 @@ pub fn draw_request_receipt(
     arrows: &Arrows,
 ) -> Option<Html> {
     let radius = layout.client_radius();
-    let font_size = TEXT_REM * layout.ground().rem;
+    let font_size = TEXT_REM * layout.area().rem;
     let (top_x, top_y) = layout.receipt_top()?;
     let area = Rect {
         centre: (top_x, top_y + 1.25 * font_size),

@@ -156,7 +156,7 @@ impl Component for StandaloneCluster {
                         disabled_nodes={ctx.props().disabled_nodes}
                         pointed={*selected_nodes}
                         badges={self.viewport.badges.clone()}
-                        size={(layout.ground().width, layout.ground().height)}
+                        size={(layout.area().width, layout.area().height)}
                         referenced={*referenced_nodes}
                         clients={clients.clone()}
                         is_asking={*is_asking}

@@ -36,7 +36,7 @@ impl Viewport {
         // Two clients need a different arrangement, with one in each upper corner.
         let old_layout = self.layout.as_ref().filter(|layout| layout.client_placement.is_some() == has_two_clients);
         if let Some(area) = &self.area
-            && !old_layout.is_some_and(|layout| layout.suits(scene, area))
+            && !old_layout.is_some_and(|layout| layout.is_valid_for(scene, area))
         {
             self.layout = Some(Rc::new(SceneLayout::with_clients(scene, area, &self.clients)));
         }

@@ -107,19 +107,19 @@ impl ClientPlacement {
         let client_placement =
             Self { client_centres: [(width / 2.0 - offset_x, y), (width / 2.0 + offset_x, y)], font_size };
         let (centres, radius) = node_centres(node_count, area, &client_placement, height - margin);
-        // Observers (`low_radius`) are as large as voters, and there is no client among the nodes.
-        (client_placement, Placement { spots: centres, radius, low_radius: radius, client: None })
+        // Observers are as large as voters, and there is no client among the nodes.
+        (client_placement, Placement { centres, radius, low_radius: radius, client: None })
     }
 
     /// The place for a node's notes. The top node has links on both sides, so its notes are between the receipts.
     pub(super) fn note_place(&self, node_index: usize, placement: &Placement, area: &StageArea) -> NotePlace {
         let (centre, distance) =
-            (placement.spots[node_index], notes_distance(&default_measures(placement.radius, area.rem)));
+            (placement.centres[node_index], notes_distance(&default_measures(placement.radius, area.rem)));
         let [(left_x, _), (right_x, _)] = self.client_centres;
         let gap = right_x - left_x - 2.0 * RECEIPTS_HALF_WIDTH * self.font_size;
         let beside = NotePlace::beside(centre, distance, area.width);
         match node_index {
-            _ if placement.spots.len() <= 2 => {
+            _ if placement.centres.len() <= 2 => {
                 NotePlace::towards((0.0, 1.0), centre, 2.1 * placement.radius, 0.4 * area.width)
             }
             0 => NotePlace::towards((0.0, -1.0), centre, distance, gap.max(NOTES_WIDTH_REM * area.rem)),
@@ -160,7 +160,7 @@ impl ClientPlacement {
         // List the corners clockwise, each with its side. The clients come between two nodes that stand in a row, and
         // otherwise before and after the top node.
         let [left_client, right_client] = [0, 1].map(|index| (self.client_centres[index], client_sides[index]));
-        let mut corners: Vec<_> = placement.spots.iter().copied().zip(node_sides.iter().copied()).collect();
+        let mut corners: Vec<_> = placement.centres.iter().copied().zip(node_sides.iter().copied()).collect();
         if corners.len() == 2 {
             corners.splice(1..1, [left_client, right_client]);
         } else {
@@ -172,8 +172,8 @@ impl ClientPlacement {
         let has_one_node =
             |side| node_sides.len() > 2 && node_sides.iter().filter(|&&other| other == side).count() == 1;
         let isolated_nodes: Vec<_> =
-            placement.spots.iter().zip(node_sides).filter(|&(_, &side)| has_one_node(side)).collect();
-        let middle = centroid(&placement.spots);
+            placement.centres.iter().zip(node_sides).filter(|&(_, &side)| has_one_node(side)).collect();
+        let middle = centroid(&placement.centres);
         let junction = if let [(&node, _)] = isolated_nodes[..] {
             interpolate(node, middle, (1.7 * placement.radius / distance(node, middle)).max(0.5))
         } else {
@@ -226,7 +226,7 @@ mod tests {
             for (node_sides, client_sides) in partitions {
                 let (client_placement, placement) = ClientPlacement::arrange(node_sides.len(), &area);
                 let partition_lines = client_placement.partition_lines(node_sides, client_sides, &placement, &area);
-                let nodes = placement.spots.iter().copied().zip(node_sides.iter().copied());
+                let nodes = placement.centres.iter().copied().zip(node_sides.iter().copied());
                 let corners: Vec<_> =
                     nodes.clone().chain(client_placement.client_centres.into_iter().zip(client_sides)).collect();
                 for ((node, side), (other, other_side)) in
@@ -240,7 +240,7 @@ mod tests {
                         crossings.iter().all(|fraction| fraction * distance(node, other) > 1.2 * placement.radius),
                         "{context}"
                     );
-                    let mut other_nodes = placement.spots.iter().filter(|&&centre| centre != node && centre != other);
+                    let mut other_nodes = placement.centres.iter().filter(|&&centre| centre != node && centre != other);
                     assert!(
                         other_nodes.all(|&centre| distance_to_segment(centre, node, other) > placement.radius),
                         "{context}"

@@ -91,7 +91,7 @@ impl Key {
         if !scene.groups.is_empty() {
             key.add(Symbol::Partition);
         }
-        if scene.links.iter().any(|link| link.takes.is_none()) {
+        if scene.links.iter().any(|link| link.latency_text.is_none()) {
             key.add(Symbol::BlockedLink);
         }
         key

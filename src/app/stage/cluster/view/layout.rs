@@ -23,7 +23,7 @@ use std::f64::consts::TAU;
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct NodePosition {
     /// Its centre.
-    pub at: Point,
+    pub centre: Point,
     pub radius: f64,
     pub measures: Measures,
     /// The direction away from the centre of the cluster view, in turns clockwise from 12 o'clock.
@@ -47,7 +47,7 @@ struct LayoutInputs {
 pub struct SceneLayout {
     inputs: LayoutInputs,
     /// The nodes, in the order of the scene.
-    pub spots: Vec<NodePosition>,
+    pub positions: Vec<NodePosition>,
     /// The radius of a node.
     pub radius: f64,
     /// The radius of an observer, which is the same.
@@ -149,22 +149,22 @@ impl SceneLayout {
         };
         let (radius, rem) = (placement.radius, area.rem);
         let place_node = |&ring_slot: &usize| {
-            let (x, y) = placement.spots[ring_slot];
+            let (x, y) = placement.centres[ring_slot];
             let (dx, dy) = (x - area.width / 2.0, area.height / 2.0 - y);
             // A node on the vertical axis has no outer side, so it uses the upper left.
             let outward = if dx.abs() < 5.0 { 0.875 } else { dx.atan2(dy) / TAU };
             // A flag beside the node needs room for three letters.
             let is_left = if dx < -5.0 { x - radius > rem * 3.0 } else { x + radius + rem * 3.0 > area.width };
-            NodePosition { at: (x, y), radius, measures: default_measures(radius, rem), outward, is_left }
+            NodePosition { centre: (x, y), radius, measures: default_measures(radius, rem), outward, is_left }
         };
         let note_place = |&ring_slot: &usize| match (client_placement, ring) {
             (Some(client_placement), _) => client_placement.note_place(ring_slot, &placement, area),
-            (_, Some(ring)) => ring.note_place(placement.spots[ring_slot], radius, area),
+            (_, Some(ring)) => ring.note_place(placement.centres[ring_slot], radius, area),
             // Rows of nodes have no outer side.
-            _ => NotePlace::towards((0.0, -1.0), placement.spots[ring_slot], 0.7 * radius, NOTES_WIDTH_REM * rem),
+            _ => NotePlace::towards((0.0, -1.0), placement.centres[ring_slot], 0.7 * radius, NOTES_WIDTH_REM * rem),
         };
         let layout = Self {
-            spots: inputs.ring_slots.iter().map(place_node).collect(),
+            positions: inputs.ring_slots.iter().map(place_node).collect(),
             radius,
             low_radius: radius,
             client: placement.client,
@@ -187,23 +187,23 @@ impl SceneLayout {
     pub(crate) fn lay_out_nodes(&self, scene: &Scene, badges: &[Badges]) -> Vec<NodeLayout> {
         let narrowest_place = self.note_places.iter().map(|place| place.width).fold(f64::INFINITY, f64::min);
         let has_short_notes =
-            has_short_notes(self.spots.len(), &StageArea { height: self.picture_size.1, ..*self.ground() });
+            has_short_notes(self.positions.len(), &StageArea { height: self.picture_size.1, ..*self.area() });
         let sizes = NodeSizes {
             radius: self.radius,
-            rem: self.ground().rem,
+            rem: self.area().rem,
             picture_size: self.picture_size,
             narrowest_place,
             has_short_notes,
         };
         let no_badges = Badges::default();
-        let nodes = scene.nodes.iter().zip(&self.spots).zip(&self.note_places);
+        let nodes = scene.nodes.iter().zip(&self.positions).zip(&self.note_places);
         nodes
             .map(|((node, position), &place)| {
                 NodeLayout::new(
                     scene,
                     node,
                     badges.get(node.id.index()).unwrap_or(&no_badges),
-                    position.at,
+                    position.centre,
                     place,
                     sizes,
                 )
@@ -218,7 +218,7 @@ impl SceneLayout {
 
     /// The radius of the mark on an arrow.
     pub(crate) fn mark_radius(&self) -> f64 {
-        (0.24 * self.radius).clamp(0.45 * self.ground().rem, 0.8 * self.ground().rem).min((0.33 * self.radius).max(6.0))
+        (0.24 * self.radius).clamp(0.45 * self.area().rem, 0.8 * self.area().rem).min((0.33 * self.radius).max(6.0))
     }
 
     /// The length of an arrowhead.
@@ -233,13 +233,13 @@ impl SceneLayout {
     }
 
     pub(crate) fn client_font_size(&self) -> f64 {
-        self.client_placement.map_or(0.8125 * self.ground().rem, |client_placement| client_placement.font_size)
+        self.client_placement.map_or(0.8125 * self.area().rem, |client_placement| client_placement.font_size)
     }
 
     /// The area of the name below a client inside the ring. One of several has only its number there.
     pub(crate) fn client_caption_area(&self, client_index: u8) -> Option<Rect> {
         let (x, y) = self.client.and(self.client_position(client_index))?;
-        let rem = self.ground().rem;
+        let rem = self.area().rem;
         let half_width = if self.client_count > 1 { 0.35 * rem } else { 1.35 * rem };
         Some(Rect { centre: (x, y + 0.7 * self.client_radius() + 0.5 * rem), half_size: (half_width, 0.35 * rem) })
     }
@@ -247,7 +247,7 @@ impl SceneLayout {
     /// Where the receipt below the clients inside the ring begins. It replaces a single client's name, but not the numbers.
     pub(crate) fn receipt_top(&self) -> Option<Point> {
         let (x, y) = self.client?;
-        let numbers_height = if self.client_count > 1 { self.ground().rem } else { 0.0 };
+        let numbers_height = if self.client_count > 1 { self.area().rem } else { 0.0 };
         Some((x, y + 0.7 * self.client_radius() + numbers_height))
     }
 
@@ -262,13 +262,13 @@ impl SceneLayout {
         let row_length = (self.client_count - row * CLIENTS_PER_ROW).min(CLIENTS_PER_ROW);
         let columns_from_middle = f64::from(index % CLIENTS_PER_ROW) - f64::from(row_length - 1) / 2.0;
         let spacing = (2.1 * self.client_radius()).max(CLIENT_SPACING_MIN);
-        let row_height = 1.8 * self.client_radius() + self.ground().rem;
+        let row_height = 1.8 * self.client_radius() + self.area().rem;
         Some((x + columns_from_middle * spacing, y - f64::from(row) * row_height))
     }
 
     /// The lines of a notice in the upper left corner, which ends before the top node.
     pub(crate) fn notice_lines(&self, text: &str) -> Vec<(String, Rect)> {
-        let (StageArea { width, rem, .. }, font_size) = (*self.ground(), TEXT_REM * self.ground().rem);
+        let (StageArea { width, rem, .. }, font_size) = (*self.area(), TEXT_REM * self.area().rem);
         let line_width_max = (width / 2.0 - notes_distance(&default_measures(self.radius, rem))) / font_size - 1.0;
         let place_line = |(index, line): (usize, String)| {
             let half_size = (line_width(&line) * font_size / 2.0, 0.6 * font_size);
@@ -279,7 +279,7 @@ impl SceneLayout {
 
     /// The areas of the clients, the walls on links and all text, apart from the messages.
     pub(crate) fn reserved_areas(&self, scene: &Scene) -> Vec<Rect> {
-        let (rem, client_radius) = (self.ground().rem, self.client_radius());
+        let (rem, client_radius) = (self.area().rem, self.client_radius());
         let mut areas: Vec<_> = self.nodes.iter().flat_map(NodeLayout::text_areas).collect();
         areas.extend(self.client_placement.iter().flat_map(ClientPlacement::areas));
         if scene.client.is_some()
@@ -297,25 +297,25 @@ impl SceneLayout {
         }
         let wall_centres = scene.links.iter().filter_map(|link| self.wall_centre(scene, link));
         areas.extend(wall_centres.map(|centre| Rect::square(centre, 0.4 * self.radius)));
-        areas.extend(self.notice_lines(&scene.altered).into_iter().map(|(_, rect)| rect));
+        areas.extend(self.notice_lines(&scene.changed_rules_notice).into_iter().map(|(_, rect)| rect));
         areas
     }
 
     /// Whether a rectangle is inside the picture, and outside every node and its timer.
     pub(crate) fn is_between_nodes(&self, rect: Rect) -> bool {
         rect.moved_inside(self.picture_size) == rect
-            && self.spots.iter().all(|position| rect.distance(position.at) >= position.measures.outer)
+            && self.positions.iter().all(|position| rect.distance(position.centre) >= position.measures.outer_radius)
     }
 
     /// Whether this layout is still valid for a scene and a drawing area.
     #[must_use]
-    pub fn suits(&self, scene: &Scene, area: &StageArea) -> bool {
+    pub fn is_valid_for(&self, scene: &Scene, area: &StageArea) -> bool {
         self.inputs == LayoutInputs::of(scene, area)
     }
 
     /// The size of the drawing area, and the font size.
     #[must_use]
-    pub const fn ground(&self) -> &StageArea {
+    pub const fn area(&self) -> &StageArea {
         &self.inputs.area
     }
 
@@ -325,18 +325,18 @@ impl SceneLayout {
             return self.client_position(client_index).map(|centre| (centre, 0.7));
         }
         let node_index = scene.nodes.iter().position(|node| node.id == id)?;
-        // The arc of a running timer (`fuse`) makes the outline larger.
-        Some((self.spots[node_index].at, if scene.nodes[node_index].fuse.is_some() { 1.27 } else { 1.05 }))
+        // The arc of a running timer makes the outline larger.
+        Some((self.positions[node_index].centre, if scene.nodes[node_index].timer.is_some() { 1.27 } else { 1.05 }))
     }
 
     /// Whether the right side of a link is outside the ring. That matters only where notes stand between neighbours.
     pub(crate) fn is_outer_side(&self, scene: &Scene, from: ReplicaId, to: ReplicaId) -> bool {
-        let is_sparse_ring = (3..=SPARSE_NODES_MAX).contains(&self.spots.len());
+        let is_sparse_ring = (3..=SPARSE_NODES_MAX).contains(&self.positions.len());
         is_sparse_ring
             && self.endpoint(scene, from).zip(self.endpoint(scene, to)).is_some_and(|((from, _), (to, _))| {
-                self.spots
-                    .iter()
-                    .all(|node| (to.0 - from.0) * (node.at.1 - from.1) - (to.1 - from.1) * (node.at.0 - from.0) < 1.0)
+                self.positions.iter().all(|node| {
+                    (to.0 - from.0) * (node.centre.1 - from.1) - (to.1 - from.1) * (node.centre.0 - from.0) < 1.0
+                })
             })
     }
 
@@ -387,9 +387,10 @@ impl SceneLayout {
     /// They are the nodes that the line encloses or touches. If it only passes between nodes, they are the smaller
     /// side.
     #[must_use]
-    pub fn caught(&self, line: &[Point]) -> (Vec<usize>, bool) {
+    pub fn nodes_cut_off_by(&self, line: &[Point]) -> (Vec<usize>, bool) {
         let nodes_where = |matches: &dyn Fn(Point, f64) -> bool| -> (Vec<usize>, bool) {
-            let spots = self.spots.iter().enumerate().filter(|(_, position)| matches(position.at, position.radius));
+            let spots =
+                self.positions.iter().enumerate().filter(|(_, position)| matches(position.centre, position.radius));
             (
                 spots.map(|(node_index, _)| node_index).collect(),
                 self.client.is_some_and(|centre| matches(centre, self.low_radius)),

@@ -33,13 +33,13 @@ pub struct Flight {
     pub to: ReplicaId,
     /// Its number on the link.
     pub number: u32,
-    pub manner: MessageStyle,
+    pub style: MessageStyle,
     /// The RPC name and term. A reply has its outcome on a second line.
-    pub says: String,
+    pub text: String,
     /// Its accessible name.
     pub label: String,
     /// Whether an action delayed it, swapped it with another message, or created it as a duplicate.
-    pub is_touched: bool,
+    pub is_altered: bool,
     /// The terms of the entries that it carries.
     pub entries: Vec<u32>,
     /// The term in the message.
@@ -47,14 +47,14 @@ pub struct Flight {
     /// When it was sent and when it arrives, in global microseconds.
     pub flight_us: (u64, u64),
     /// Whether it is a rejection.
-    pub is_no: bool,
+    pub is_rejection: bool,
     /// `None` unless the message is lost. If an action dropped it, the inner value is its progress at that time, in
     /// thousandths.
     pub lost: Option<Option<u16>>,
     /// If the message is held, its progress at the time of the hold, in thousandths.
     pub held: Option<u16>,
     /// Whether it is routine traffic of a healthy cluster, such as a heartbeat.
-    pub is_quiet: bool,
+    pub is_routine: bool,
     /// Its category in the message filter.
     pub kind: usize,
 }
@@ -68,22 +68,22 @@ impl Flight {
     pub(crate) fn is_about_vote(&self) -> bool {
         // The message filter counts a leadership transfer among the votes.
         self.kind == Traffic::Votes as usize
-            && !["TimeoutNow", "TransferLeader"].iter().any(|name| self.says.starts_with(name))
+            && !["TimeoutNow", "TransferLeader"].iter().any(|name| self.text.starts_with(name))
     }
 
     /// The name of its RPC, which is the first word of its text.
     pub(crate) fn rpc_name(&self) -> &str {
-        self.says.split([' ', '\n']).next().unwrap_or_default()
+        self.text.split([' ', '\n']).next().unwrap_or_default()
     }
 
     pub(crate) fn carries_snapshot(&self) -> bool {
-        let name = if self.manner == MessageStyle::Request { "InstallSnapshot" } else { "FetchSnapshot" };
-        self.rpc_name() == name && !self.is_no
+        let name = if self.style == MessageStyle::Request { "InstallSnapshot" } else { "FetchSnapshot" };
+        self.rpc_name() == name && !self.is_rejection
     }
 
     /// Whether it is a request that tells its receiver something, rather than asking for something.
     pub(crate) fn is_announcement(&self) -> bool {
-        self.manner == MessageStyle::Request
+        self.style == MessageStyle::Request
             && ["BeginQuorumEpoch", "EndQuorumEpoch", "TimeoutNow"].contains(&self.rpc_name())
     }
 
@@ -128,17 +128,17 @@ pub(crate) fn basic_flight(
         from,
         to,
         number,
-        manner: message_style(summary),
-        says: rpc.outcome.as_ref().map_or_else(|| rpc.title.clone(), |outcome| format!("{}\n{outcome}", rpc.title)),
+        style: message_style(summary),
+        text: rpc.outcome.as_ref().map_or_else(|| rpc.title.clone(), |outcome| format!("{}\n{outcome}", rpc.title)),
         entries: Vec::new(),
         term: summary.epoch,
         flight_us,
-        is_no: summary.verdict == Verdict::Refused,
+        is_rejection: summary.verdict == Verdict::Refused,
         lost: None,
-        is_touched: false,
+        is_altered: false,
         label: String::new(),
         held: None,
-        is_quiet: summary.traffic() == Traffic::HEARTBEATS,
+        is_routine: summary.traffic() == Traffic::HEARTBEATS,
         kind: kind(summary),
     }
 }
@@ -215,9 +215,9 @@ pub(crate) fn flights(session: &Session) -> Vec<Rc<Flight>> {
             let mut base_flight =
                 basic_flight(&rpc, (key.from, key.to), key.number, &summary, (flight.sent_us, arrives_us));
             // A rejection by the log consistency check names the index that did not match, counted from 1.
-            let is_rejection = base_flight.is_no;
+            let is_rejection = base_flight.is_rejection;
             if is_rejection && let Some(check) = ConsistencyCheck::of(sim, key.from, key.to, &flight.message) {
-                base_flight.says = format!("{}\n{}", rpc.title, label!("arrow-no-match", index = check.offset + 1));
+                base_flight.text = format!("{}\n{}", rpc.title, label!("arrow-no-match", index = check.offset + 1));
             }
             let flight_name = (key.from, key.to, key.number, key.is_copy);
             let is_manipulated = was_manipulated(session, flight_name);
@@ -226,7 +226,7 @@ pub(crate) fn flights(session: &Session) -> Vec<Rc<Flight>> {
             let label = accessible_name(session, &rpc, key.from, key.to);
             Flight {
                 name: Some(flight_name),
-                is_touched: is_manipulated,
+                is_altered: is_manipulated,
                 label,
                 held: held_progress,
                 entries: entry_terms,

@@ -114,7 +114,7 @@ pub struct NodeLayout {
 impl NodeLayout {
     pub fn new(scene: &Scene, node: &Node, badges: &Badges, centre: Point, place: NotePlace, sizes: NodeSizes) -> Self {
         let (font_size, is_small) = (sizes.note_font_size(), !sizes.has_words());
-        let role_width = Some(line_width(node.word) * TEXT_REM * sizes.rem)
+        let role_width = Some(line_width(node.state_word) * TEXT_REM * sizes.rem)
             .filter(|&width| !is_small && width <= 2.3 * sizes.radius);
         let writer = NoteWriter {
             scene,

@@ -11,7 +11,7 @@ pub const BALLOT_HEIGHT_REM: f64 = 2.2;
 
 /// The distance of the notes from a node's centre. They clear its timer, and the halo that marks a speaker.
 pub fn notes_distance(measures: &Measures) -> f64 {
-    1.08 * measures.outer + 3.0
+    1.08 * measures.outer_radius + 3.0
 }
 
 #[derive(Clone, Copy, Debug, PartialEq)]

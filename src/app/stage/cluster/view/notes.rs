@@ -157,11 +157,12 @@ impl NoteWriter<'_> {
         // Showing no time says the same as "not heard".
         let last_heard = badges.last_heard.filter(|&heard| !is_small || heard != LastHeard::Never);
         let links = self.scene.links.iter().filter(|link| link.to == node.id);
-        let times = Vec::from_iter(links.filter_map(|link| link.takes.as_deref()).collect::<BTreeSet<_>>()).join(", ");
+        let times =
+            Vec::from_iter(links.filter_map(|link| link.latency_text.as_deref()).collect::<BTreeSet<_>>()).join(", ");
         let texts = [
             (NoteKind::Plain, name.map(|name| shortened(name, &node.label, self.width))),
             (caption_kind, caption_text),
-            (NoteKind::Role, needs_role.then(|| node.word.to_owned())),
+            (NoteKind::Role, needs_role.then(|| node.state_word.to_owned())),
             (NoteKind::Plain, last_heard.map(LastHeard::text)),
             (NoteKind::Fact, badges.note.clone()),
             (NoteKind::ClockRate, badges.clock_rate_text.clone()),

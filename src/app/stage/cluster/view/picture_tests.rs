@@ -92,7 +92,10 @@ fn notes_are_inside_the_picture_and_clear_of_nodes_arrows_and_each_other() {
                 let is_crossed = arrows.arrows.iter().any(|arrow| arrow.route.crosses(rect, 1.0));
                 let checks = [
                     ("cut", rect.moved_inside(layout.picture_size) != rect),
-                    ("on a node", layout.spots.iter().any(|node| rect.distance(node.at) < node.measures.ring)),
+                    (
+                        "on a node",
+                        layout.positions.iter().any(|node| rect.distance(node.centre) < node.measures.timer_radius),
+                    ),
                     ("on a note", notes[..index].iter().any(|(_, other)| ink(*other).overlaps(&rect))),
                     ("crossed", layout.nodes.len() <= 5 && is_crossed),
                 ];
@@ -123,7 +126,7 @@ fn one_message_has_words_and_the_key_explains_every_mark() {
             let shows_records = arrows
                 .arrows
                 .iter()
-                .any(|arrow| arrow.flight.manner == MessageStyle::Response && !arrow.mark.text.is_empty());
+                .any(|arrow| arrow.flight.style == MessageStyle::Response && !arrow.mark.text.is_empty());
             *labelled += usize::from(is_just_sent && (labels == 1 || shows_records));
             let key = Key::new(&scene, &arrows).items(false);
             let mut marks = arrows.arrows.iter().filter_map(|arrow| Symbol::of(arrow));
@@ -158,11 +161,11 @@ fn the_newest_quiet_message_gets_the_words_only_if_it_is_a_rejection() {
     scene.flights.retain(|flight| flight.from == ReplicaId(0));
     for is_no in [false, true] {
         for (flight, is_quiet) in scene.flights.iter_mut().map(Rc::make_mut).zip([true, false]) {
-            (flight.is_quiet, flight.is_no, flight.entries) = (is_quiet, is_quiet && is_no, vec![1]);
+            (flight.is_routine, flight.is_rejection, flight.entries) = (is_quiet, is_quiet && is_no, vec![1]);
             flight.flight_us.0 = u64::from(is_quiet);
         }
         let arrows = Arrows::new(&scene, &layout, 1, &Arrows::default());
-        assert_eq!(arrows.arrows.iter().find(|arrow| arrow.label.is_some()).unwrap().flight.is_quiet, is_no);
+        assert_eq!(arrows.arrows.iter().find(|arrow| arrow.label.is_some()).unwrap().flight.is_routine, is_no);
     }
 }
 

@@ -45,7 +45,7 @@ pub struct NodesToPlace {
 #[derive(Clone, Debug, PartialEq)]
 pub struct Placement {
     /// The centre of each node, observers last.
-    pub spots: Vec<Point>,
+    pub centres: Vec<Point>,
     /// The radius of a voter.
     pub radius: f64,
     /// The radius of an observer.
@@ -54,13 +54,13 @@ pub struct Placement {
     pub client: Option<Point>,
 }
 
-/// The measures of one node. `ring`, `outer`, `strip` and `foot` are distances from its centre, the others are lengths.
+/// The measures of one node.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Measures {
     /// The radius of the timer's arc.
-    pub ring: f64,
+    pub timer_radius: f64,
     /// The outer edge of the timer's arc.
-    pub outer: f64,
+    pub outer_radius: f64,
     /// The top of a log drawn under the node. The page uses neither this nor `place` and `step`.
     pub strip: f64,
     /// The size of an entry.
@@ -70,7 +70,7 @@ pub struct Measures {
     /// Half the width of the tag that shows the term, on the lower edge of the node.
     pub half: f64,
     /// The lower edge of that tag, below the centre.
-    pub foot: f64,
+    pub tag_bottom: f64,
     /// The padding between a node and the outline of its side of a partition.
     pub coast: f64,
     /// The margin around the outline of a side of a partition.
@@ -86,13 +86,13 @@ pub fn measures(radius: f64, rem: f64, has_large_entries: bool) -> Measures {
     let log_top = timer_radius + rem * 0.95;
     // These factors define the proportions of a node. The parts that hold text also depend on the font size.
     Measures {
-        ring: timer_radius,
-        outer: radius * 1.33,
+        timer_radius: timer_radius,
+        outer_radius: radius * 1.33,
         strip: log_top,
         place: entry_size,
         step: radius * if has_large_entries { 0.49 } else { 0.36 },
         half: radius.min(rem * 1.7),
-        foot: (radius * 1.33).max(radius.max(rem * 1.15) + rem * 0.6),
+        tag_bottom: (radius * 1.33).max(radius.max(rem * 1.15) + rem * 0.6),
         coast: (radius * 0.2).max(4.0),
         water: (radius * 0.22).max(4.0),
     }

@@ -208,7 +208,7 @@ pub fn show_last_request(scene: &mut Scene, session: &Session) {
     let is_partition = |placed: &Placed| matches!(placed.command, Command::Partition { .. });
     let follows_partition =
         past_commands(session).take_while(|placed| !is_partition(placed)).any(|placed| is_request(&placed));
-    let uses_network = client.waits
+    let uses_network = client.is_waiting
         || session.sim().clients().iter().any(|client| client.every_us() > 0)
         || scene.flights.iter().any(|flight| [flight.from, flight.to].contains(&client_id(0)));
     if let Some(node) = receipt.node

@@ -71,10 +71,10 @@ impl Ring {
             (_, true) => NOTES_WIDTH_REM + 0.2,
             _ => 0.3,
         };
-        // The margins are measured from a node's centre. `measures.foot` is the lower edge of its term.
+        // The margins are measured from a node's centre.
         let outline = notes_distance(&measures);
         let (top_margin, bottom_margin) =
-            (outline + top_rem * rem, measures.foot.max(outline - 2.0) + bottom_rem * rem);
+            (outline + top_rem * rem, measures.tag_bottom.max(outline - 2.0) + bottom_rem * rem);
         let (free_width, free_height) = (width - 2.0 * (outline + side_rem * rem), height - top_margin - bottom_margin);
         // Measure how far the nodes and the client extend on a ring of radius 1, and scale that to the free space.
         let unit_ring = Self { node_count, centre: (0.0, 0.0), half_size: (1.0, 1.0) };
@@ -118,7 +118,8 @@ impl Ring {
         let (is_on_axis, is_low) = (dx.abs() < 0.01, dy > 0.01);
         let distance = notes_distance(&measures);
         let beside = NotePlace::beside(centre, distance, area.width);
-        let (vertical, vertical_distance) = if is_low { (1.0, distance.max(measures.foot)) } else { (-1.0, distance) };
+        let (vertical, vertical_distance) =
+            if is_low { (1.0, distance.max(measures.tag_bottom)) } else { (-1.0, distance) };
         let towards = |direction, width| NotePlace::towards(direction, centre, vertical_distance, width);
         if has_short_notes(self.node_count, area) {
             towards((dx, dy), NOTES_WIDTH_REM * rem)
@@ -160,7 +161,8 @@ fn arrange_in_rows(node_count: usize, area: &StageArea) -> Placement {
         let cell_size = (width / float(columns), height / float(node_count.div_ceil(columns)));
         let fits = |&radius: &f64| {
             let measures = default_measures(radius, rem);
-            2.0 * measures.outer + 4.0 <= cell_size.0 && measures.outer + measures.foot + 4.0 <= cell_size.1
+            2.0 * measures.outer_radius + 4.0 <= cell_size.0
+                && measures.outer_radius + measures.tag_bottom + 4.0 <= cell_size.1
         };
         (descending_radii(SMALL_RADIUS - 0.5, 1.0).find(fits).unwrap_or(1.0), columns, cell_size)
     };
@@ -172,10 +174,9 @@ fn arrange_in_rows(node_count: usize, area: &StageArea) -> Placement {
     let centre = |index: usize| {
         let (x, y) = ((float(index % columns) + 0.5) * cell_width, (float(index / columns) + 0.5) * cell_height);
         // A node extends further down than up, because its term is below it.
-        (x, y + (measures.outer - measures.foot) / 2.0)
+        (x, y + (measures.outer_radius - measures.tag_bottom) / 2.0)
     };
-    // `spots` are the nodes' centres, and `low_radius` is the radius of an observer.
-    Placement { spots: (0..node_count).map(centre).collect(), radius, low_radius: radius, client: None }
+    Placement { centres: (0..node_count).map(centre).collect(), radius, low_radius: radius, client: None }
 }
 
 /// The radii from `largest` down to `smallest`.
@@ -188,8 +189,8 @@ fn has_room(ring: &Ring, node_radius: f64, rem: f64) -> bool {
     let centres = ring.node_centres();
     let (node_count, measures) = (centres.len(), default_measures(node_radius, rem));
     let is_small_cluster = node_count <= CLEAR_LINKS_NODES_MAX;
-    let distance_min = measures.outer
-        + measures.foot.min(measures.outer + 4.0)
+    let distance_min = measures.outer_radius
+        + measures.tag_bottom.min(measures.outer_radius + 4.0)
         + if is_small_cluster { 0.7 * node_radius } else { 0.0 };
     (0..node_count).all(|index| {
         let [previous_centre, centre, next_centre] =
@@ -251,7 +252,7 @@ pub(super) fn arrange(node_count: usize, area: &StageArea) -> (Placement, Option
     }
     let Some((ring, radius)) = best_ring else { return (arrange_in_rows(node_count, area), None) };
     let client = Some(ring.client_position());
-    (Placement { spots: ring.node_centres(), radius, low_radius: radius, client }, Some(ring))
+    (Placement { centres: ring.node_centres(), radius, low_radius: radius, client }, Some(ring))
 }
 
 /// Places all nodes.
@@ -260,6 +261,6 @@ pub fn place(nodes: &NodesToPlace, area: &StageArea) -> Placement {
     let nav_height = if area.has_nav { area.rem * NAV_HEIGHT_REM } else { 0.0 };
     let (mut placement, _) =
         arrange(nodes.voters + nodes.observers, &StageArea { height: area.height - nav_height, ..*area });
-    placement.spots.iter_mut().chain(&mut placement.client).for_each(|(_, y)| *y += nav_height);
+    placement.centres.iter_mut().chain(&mut placement.client).for_each(|(_, y)| *y += nav_height);
     placement
 }

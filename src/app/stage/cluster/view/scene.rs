@@ -29,7 +29,7 @@ pub struct TimerRing {
     /// When the timeout ends, in global microseconds.
     pub due_us: u64,
     /// The longest timeout that the settings allow, in microseconds. It is drawn as a full circle.
-    pub whole_us: u64,
+    pub longest_us: u64,
 }
 
 impl TimerRing {
@@ -37,7 +37,7 @@ impl TimerRing {
     #[must_use]
     #[expect(clippy::cast_precision_loss, reason = "a picture needs no more than 52 bits")]
     pub fn left(self, at_us: u64) -> f64 {
-        (self.due_us.saturating_sub(at_us) as f64 / self.whole_us.max(1) as f64).min(1.0)
+        (self.due_us.saturating_sub(at_us) as f64 / self.longest_us.max(1) as f64).min(1.0)
     }
 }
 
@@ -78,17 +78,17 @@ pub struct Node {
     /// Its role; `None` while it is down.
     pub role: Option<RoleKind>,
     /// The word for its state, such as `leader` or `crashed`.
-    pub word: &'static str,
+    pub state_word: &'static str,
     /// Whether it is an observer, which replicates the log but does not vote.
     pub is_observer: bool,
     pub is_paused: bool,
     /// Whether the node is involved in a safety violation.
-    pub is_broken: bool,
+    pub is_in_violation: bool,
     pub term: u32,
     /// The protocol's word for a term.
     pub term_word: &'static str,
     /// Its timer, if one is running. The arc shortens like a burning fuse.
-    pub fuse: Option<TimerRing>,
+    pub timer: Option<TimerRing>,
     /// While it is requesting votes or pre-votes: the number that it has, and the number that it needs.
     pub votes: Option<(u32, u32)>,
     pub log: LogStrip,
@@ -105,7 +105,7 @@ impl Scene {
             links: Vec::new(),
             lists: Vec::new(),
             client: None,
-            altered: String::new(),
+            changed_rules_notice: String::new(),
         }
     }
 
@@ -115,7 +115,7 @@ impl Scene {
     }
 
     pub(crate) fn is_link_blocked(&self, from: ReplicaId, to: ReplicaId) -> bool {
-        self.links.iter().any(|link| (link.from, link.to) == (from, to) && link.takes.is_none())
+        self.links.iter().any(|link| (link.from, link.to) == (from, to) && link.latency_text.is_none())
     }
 
     /// Whether a node is requesting votes while there is no leader.
@@ -135,7 +135,7 @@ impl Scene {
     #[must_use]
     pub fn at_rest(mut self) -> Self {
         for node in &mut self.nodes {
-            Rc::make_mut(node).fuse = None;
+            Rc::make_mut(node).timer = None;
         }
         self.flights.clear();
         self
@@ -148,17 +148,17 @@ pub struct Link {
     pub from: ReplicaId,
     pub to: ReplicaId,
     /// Its maximum latency, as text; `None` if it is blocked.
-    pub takes: Option<String>,
+    pub latency_text: Option<String>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Client {
     /// The write that the client sends next.
-    pub next: String,
+    pub next_write: String,
     /// Its accessible name.
     pub name: String,
     /// Whether it is waiting for a response.
-    pub waits: bool,
+    pub is_waiting: bool,
     /// Whether the outcome of its last request is unknown.
     pub is_unsure: bool,
 }
@@ -190,7 +190,7 @@ pub struct Scene {
     /// The client. It appears once a leader has been elected or a client has been added.
     pub client: Option<Client>,
     /// The notice that a rule of the protocol is disabled; otherwise empty.
-    pub altered: String,
+    pub changed_rules_notice: String,
 }
 
 /// A node's log, which is read from its disk while it is down.
@@ -209,7 +209,7 @@ pub(super) fn node_timer(sim: &Sim, id: ReplicaId) -> Option<TimerRing> {
     let (timers, clock) = sim.timers(id)?;
     let at_us = timers.get(timer).at_us;
     let whole_us = settings.longest_timeout_us();
-    (at_us != NEVER).then(|| TimerRing { due_us: clock.global_us(at_us), whole_us })
+    (at_us != NEVER).then(|| TimerRing { due_us: clock.global_us(at_us), longest_us: whole_us })
 }
 
 /// Says in words when a node times out and, during a partition, which nodes are on its side.
@@ -240,13 +240,13 @@ pub(crate) fn blank_node(session: &Session, id: ReplicaId, name: String) -> Node
         name,
         hint: String::new(),
         role: Some(RoleKind::Follower),
-        word: "",
+        state_word: "",
         is_observer: false,
         is_paused: false,
-        is_broken: false,
+        is_in_violation: false,
         term: NO_TERM,
         term_word: wording::words(session).epoch,
-        fuse: None,
+        timer: None,
         votes: None,
         log: LogStrip::default(),
     }
@@ -275,7 +275,7 @@ fn node(session: &Session, id: ReplicaId) -> Node {
     let timer = node_timer(sim, id).filter(|_| sim.voters().contains(id));
     let is_broken = sim.violations().iter().any(|violation| violation.replica == id || violation.other == Some(id));
     let member = member_node(session, id, is_voter(sim, id), is_learner(sim, id));
-    Node { hint: hint(session, id, timer), is_broken, fuse: timer, ..member }
+    Node { hint: hint(session, id, timer), is_in_violation: is_broken, timer, ..member }
 }
 
 /// A node, as far as its own state determines it.
@@ -312,12 +312,12 @@ fn member_node(session: &Session, id: ReplicaId, is_voter: bool, is_learner: boo
     let name = language().replica_name(terminology, id, state_word, Some(term), sim.is_paused(id), None);
     Node {
         role,
-        word: state_word,
+        state_word: state_word,
         is_observer,
         is_paused: sim.is_paused(id),
         term,
         term_word: terminology.epoch,
-        fuse: node_timer(sim, id).filter(|_| is_voter),
+        timer: node_timer(sim, id).filter(|_| is_voter),
         votes,
         ..blank_node(session, id, wording::plain(session, &name))
     }
@@ -353,9 +353,9 @@ fn links(session: &Session) -> Vec<Link> {
     for (from, to) in sim.ids().flat_map(|from| sim.ids().map(move |to| (from, to))).filter(|(from, to)| from != to) {
         let conditions = sim.link(from, to);
         if sim.is_cut(from, to) {
-            links.push(Link { from, to, takes: None });
+            links.push(Link { from, to, latency_text: None });
         } else if conditions.latency_min_us > initial_conditions.latency_max_us.saturating_mul(2) {
-            links.push(Link { from, to, takes: Some(language().span(conditions.latency_max_us)) });
+            links.push(Link { from, to, latency_text: Some(language().span(conditions.latency_max_us)) });
         }
     }
     links
@@ -401,8 +401,8 @@ pub(crate) fn client(session: &Session, client_number: u8) -> Option<Client> {
     };
     Some(Client {
         name: accessible_name,
-        next: next_write,
-        waits: matches!(outcome, Some(Outcome::Asked | Outcome::Waits)),
+        next_write: next_write,
+        is_waiting: matches!(outcome, Some(Outcome::Asked | Outcome::Waits)),
         is_unsure: outcome == Some(Outcome::Unknown),
     })
 }
@@ -423,7 +423,7 @@ pub fn scene(session: &Session) -> Scene {
         groups,
         links,
         client,
-        altered: changed_rules_notice,
+        changed_rules_notice: changed_rules_notice,
         ..Scene::of_nodes(nodes)
     }
 }

@@ -40,8 +40,12 @@ fn elected(family: Family, replicas: u8) -> Session {
 }
 
 fn places(scene: &Scene, layout: &SceneLayout) -> Vec<(ReplicaId, Point, f64)> {
-    let mut all: Vec<_> =
-        scene.nodes.iter().zip(&layout.spots).map(|(node, position)| (node.id, position.at, position.radius)).collect();
+    let mut all: Vec<_> = scene
+        .nodes
+        .iter()
+        .zip(&layout.positions)
+        .map(|(node, position)| (node.id, position.centre, position.radius))
+        .collect();
     all.sort_by_key(|&(id, ..)| id);
     all
 }
@@ -50,7 +54,7 @@ fn places(scene: &Scene, layout: &SceneLayout) -> Vec<(ReplicaId, Point, f64)> {
 fn the_ring_is_round_and_its_nodes_have_the_size_of_the_design() {
     for (replicas, least) in [(3, 50.0), (5, 40.0), (9, 28.0), (25, 16.0)] {
         let layout = SceneLayout::new(&scene(&elected(Family::PAPER, replicas)), &ground(SANDBOX));
-        let from_centre = |index: usize| distance(layout.spots[index].at, layout.client.unwrap());
+        let from_centre = |index: usize| distance(layout.positions[index].centre, layout.client.unwrap());
         assert!((0..replicas.into()).all(|index| (from_centre(index) - from_centre(0)).abs() < 0.01), "{replicas}");
         assert!(layout.radius >= least, "{replicas} nodes: {}", layout.radius);
     }
@@ -98,15 +102,20 @@ fn every_partition_leaves_the_nodes_in_place_and_blocks_exactly_its_links() {
             let (layout, context) =
                 (SceneLayout::new(&scene, &ground(area)), format!("{replicas} nodes in {area:?}, sides {code}"));
             assert_eq!(places(&scene, &layout), before, "{context}");
-            for (one, position) in layout.spots.iter().enumerate() {
-                let crossings = |to: Point| layout.partition_lines.crossings(position.at, to).count();
+            for (one, position) in layout.positions.iter().enumerate() {
+                let crossings = |to: Point| layout.partition_lines.crossings(position.centre, to).count();
                 assert_eq!(crossings(layout.client.unwrap()) == 0, side(one) == 0, "{context}: client and {one}");
                 for other in 0..one {
                     let is_together = side(one) == side(other);
-                    assert!(is_together || crossings(layout.spots[other].at) > 0, "{context}: {one} and {other}");
+                    assert!(
+                        is_together || crossings(layout.positions[other].centre) > 0,
+                        "{context}: {one} and {other}"
+                    );
                     match layout.side_letter(one) {
                         Some(letter) => assert_eq!(layout.side_letter(other) == Some(letter), is_together, "{context}"),
-                        None => assert!(!is_together || crossings(layout.spots[other].at) % 2 == 0, "{context}"),
+                        None => {
+                            assert!(!is_together || crossings(layout.positions[other].centre) % 2 == 0, "{context}")
+                        }
                     }
                 }
             }

@@ -33,7 +33,7 @@ fn parting_of_branches(session: &Session, compared_run: &ComparedRun) -> Option<
 
 fn of_comparison(session: &Session, compared_run: &ComparedRun, is_paused: bool) -> Vec<String> {
     let repeated = compared_run.session();
-    if compared_run.which() != ComparisonTarget::Protocol {
+    if compared_run.target() != ComparisonTarget::Protocol {
         return Vec::from_iter(parting_of_branches(session, compared_run));
     }
     let rules = label!("repeat-in-protocol", protocol = language().words_of(repeated.sim()).protocol);
@@ -62,7 +62,7 @@ fn of_option_change(repeated: &Session, change: &OptionChange) -> Vec<String> {
 
 pub fn differences(run: RunContext<'_>) -> Vec<String> {
     if let Some((session, compared_run)) = compared_runs(run) {
-        return of_comparison(session, compared_run, /* is_paused */ !run.playback.is_going());
+        return of_comparison(session, compared_run, /* is_paused */ !run.playback.is_active());
     }
     // The note on an option tells of the whole run, and so of its future.
     match run.session.zip(run.toolbar.option_change.as_deref()) {

@@ -48,7 +48,7 @@ impl FollowedHints {
 fn usage(run: RunContext<'_>, controls: Controls, followed: FollowedHints) -> Option<String> {
     let session = run.session?;
     let followed = followed.with_run(session);
-    if run.playback.is_going() || run.view_state.is_close || run.is_at_question_ending() || run.is_at_start() {
+    if run.playback.is_active() || run.view_state.is_protocol_view || run.is_at_question_ending() || run.is_at_start() {
         return None;
     }
     if run.shown_note().is_some() || run.compared_run.is_some() {

@@ -43,7 +43,7 @@ pub fn answered_results(run: RunContext<'_>) -> Vec<String> {
 /// How long nothing has changed, if the user has stopped the sandbox in such a stretch, as *Step* does when it finds
 /// nothing. After a step by one event, that event is of more interest.
 pub fn idle_time(run: RunContext<'_>) -> Option<String> {
-    if !run.is_sandbox() || run.playback.is_going() || run.playback.is_single() || run.view_state.is_close {
+    if !run.is_sandbox() || run.playback.is_active() || run.playback.is_single() || run.view_state.is_protocol_view {
         return None;
     }
     idle_duration(run.session?)
@@ -51,8 +51,8 @@ pub fn idle_time(run: RunContext<'_>) -> Option<String> {
 
 /// The name of the move that has just been made. The list of steps shows it, but does not announce it.
 pub fn spoken_move(run: RunContext<'_>) -> Option<String> {
-    let is_named = run.is_after_move() && !run.is_after_round() && !run.view_state.is_close;
-    let session = run.session.filter(|_| is_named && !run.playback.is_going())?;
+    let is_named = run.is_after_move() && !run.is_after_round() && !run.view_state.is_protocol_view;
+    let session = run.session.filter(|_| is_named && !run.playback.is_active())?;
     Some(series_name(session, series_at(session.actions(), session.position())?))
 }
 
@@ -81,7 +81,7 @@ fn misdirected_request(session: &Session) -> Option<Sentence> {
 fn repeated_outcome(run: RunContext<'_>) -> Option<Sentence> {
     let session = run
         .session
-        .filter(|_| run.playback.groups_repeats && !run.playback.is_going() && !run.is_at_question_ending())?;
+        .filter(|_| run.playback.groups_repeats && !run.playback.is_active() && !run.is_at_question_ending())?;
     let nodes = Some(RepeatedOutcome::nodes_in_series(session)).filter(|nodes| nodes.len() > 1)?;
     let message_id = match RepeatedOutcome::of_last_event(session)? {
         RepeatedOutcome::PreVoteGranted => "repeats-pre-votes-granted",
@@ -147,20 +147,20 @@ fn simple_line(run: RunContext<'_>, session: &Session, statement: &Statement, na
 
 /// Whether the user has just stepped by one event, which is then described even if it is routine.
 fn is_single_event(run: RunContext<'_>) -> bool {
-    !run.playback.is_going() && run.playback.is_single()
+    !run.playback.is_active() && run.playback.is_single()
 }
 
 /// The narration for the current moment; `None` if no run is open.
 pub fn narrate(run: RunContext<'_>) -> Option<Narration> {
     let session = run.session?;
     let statement = headline(session);
-    let is_detailed = run.view_state.is_close && !run.playback.is_going() && session.begun() > 0;
+    let is_detailed = run.view_state.is_protocol_view && !run.playback.is_active() && session.begun() > 0;
     let mut narration = narration_under(session, &statement, is_detailed || is_single_event(run));
     if is_detailed {
         // If the run changes a rule of the protocol, add what the standard rule would have decided.
         let standard_outcome = run.callout.and_then(|callout| callout.standard_outcome.clone()).unwrap_or_default();
         narration.full = phrases(session).join([detailed_line(run, session), standard_outcome.into()]);
-    } else if run.is_sandbox() && !run.view_state.is_close {
+    } else if run.is_sandbox() && !run.view_state.is_protocol_view {
         narration.brief = simple_line(run, session, &statement, &narration);
         narration.full = Sentence::default();
     }

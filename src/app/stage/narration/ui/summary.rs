@@ -9,7 +9,7 @@ use crate::app::stage::narration::model::caption::Caption;
 use crate::app::stage::narration::model::hint::Hint;
 use crate::app::stage::narration::model::{answered_results, spoken_move};
 use crate::app::stage::narration::view::summary;
-use crate::app::stage::playback::model::player::TimeMsg;
+use crate::app::stage::playback::model::player::PlaybackMsg;
 use crate::app::stage::run::model::branch_message::BranchMsg;
 use crate::app::stage::run::model::controls::Controls;
 use crate::app::stage::run::model::effect::Effect;
@@ -85,7 +85,7 @@ pub fn NarrationPanel(props: &NarrationPanelProps) -> Html {
         html! { { render_sentence(sentence, node_names, &props.on_sentence) } }
     };
     // The first safety violation, if there is one. A button leads there from any other position.
-    let (violation_step, is_at_violation) = (narration.broken, narration.is_at_break);
+    let (violation_step, is_at_violation) = (narration.violation_position, narration.is_at_violation);
     // During playback, a screen reader announces only the headline.
     let announces_line = if narration.brief.is_empty() { !has_callout } else { !is_playing };
     let (advice, usage) = match &props.hint {
@@ -127,7 +127,7 @@ pub fn NarrationPanel(props: &NarrationPanelProps) -> Html {
             { heading }
             if let Some(step) = violation_step.filter(|_| !is_at_violation) {
                 <p class="do">
-                    <Button onclick={on_effect.reform(move |_| Effect::Playback(TimeMsg::GoToStep(step)))}>
+                    <Button onclick={on_effect.reform(move |_| Effect::Playback(PlaybackMsg::GoToStep(step)))}>
                         { label!("page-go-there") }
                     </Button>
                 </p>
@@ -157,7 +157,7 @@ pub fn NarrationPanel(props: &NarrationPanelProps) -> Html {
                 } else if props.is_at_start {
                     <Button
                         kind={ButtonKind::Primary}
-                        onclick={on_effect.reform(|_| Effect::Playback(TimeMsg::PlayPause))}
+                        onclick={on_effect.reform(|_| Effect::Playback(PlaybackMsg::PlayPause))}
                     >
                         { label!("page-run-the-election") }
                     </Button>
@@ -168,7 +168,7 @@ pub fn NarrationPanel(props: &NarrationPanelProps) -> Html {
                     </Button>
                 }
                 if let Some(position) = props.parting_position {
-                    <Button onclick={on_effect.reform(move |_| Effect::Playback(TimeMsg::GoToStep(position)))}>
+                    <Button onclick={on_effect.reform(move |_| Effect::Playback(PlaybackMsg::GoToStep(position)))}>
                         { label!("panel-go-to-first-difference") }
                     </Button>
                 }
@@ -181,7 +181,7 @@ pub fn NarrationPanel(props: &NarrationPanelProps) -> Html {
                     <Button onclick={on_effect.reform(|_| Effect::BackToQuestion)}>{ text.clone() }</Button>
                 }
                 if props.is_at_answer || props.withholds_controls {
-                    <Button onclick={on_effect.reform(|_| Effect::Playback(TimeMsg::PlayPause))}>
+                    <Button onclick={on_effect.reform(|_| Effect::Playback(PlaybackMsg::PlayPause))}>
                         { if *is_playing { label!("page-pause") } else { label!("page-continue") } }
                     </Button>
                 }
@@ -240,7 +240,7 @@ pub fn panel(
     });
 
     let is_at_answer = has_buttons && run.is_at_question_ending();
-    let is_protocol_view = run.view_state.is_close;
+    let is_protocol_view = run.view_state.is_protocol_view;
     let return_label_id = if run.has_note() { "page-back-to-the-note" } else { "page-back-to-the-question" };
     let is_at_note = has_buttons && run.shown_note().is_some();
     html! {
@@ -255,7 +255,7 @@ pub fn panel(
             {title}
             narration={narration.clone()}
             node_names={Rc::from(session.names())}
-            is_playing={run.playback.is_going()}
+            is_playing={run.playback.is_active()}
             {glossary_definition}
             is_at_start={has_buttons && run.is_at_start()}
             watch_button={(has_buttons && run.can_watch()).then(|| ButtonKind::primary_if(!is_protocol_view))}

@@ -17,9 +17,9 @@ pub struct Narration {
     /// The name of the lesson that explains the headline, if there is one.
     pub lesson: Option<&'static str>,
     /// The position after the first step that violated a safety property, if any.
-    pub broken: Option<u64>,
+    pub violation_position: Option<u64>,
     /// Whether the run is at that position.
-    pub is_at_break: bool,
+    pub is_at_violation: bool,
     /// The last change, in a few words.
     pub brief: Sentence,
     /// The last change in full, with its reason and where to read more.
@@ -68,8 +68,8 @@ pub(crate) fn narration_under(session: &Session, statement: &Statement, is_singl
     Narration {
         headline: statement.text.clone(),
         lesson: statement.lesson_id,
-        broken: violation_step,
-        is_at_break: violation_step == Some(session.position()),
+        violation_position: violation_step,
+        is_at_violation: violation_step == Some(session.position()),
         brief,
         full: full_description.unwrap_or_default(),
         rule: trace.and_then(|trace| wording::rule(session, trace)),

@@ -46,7 +46,7 @@ pub struct RowProps {
 }
 
 fn select_on_click(selected: Selected, on_effect: &Callback<Effect>) -> Callback<MouseEvent> {
-    click_handler(Effect::View(ViewMsg::Choose(Some(selected))), on_effect)
+    click_handler(Effect::View(ViewMsg::Select(Some(selected))), on_effect)
 }
 
 /// The cell of a variable. If the last event changed it, it is highlighted, as in `1 → 2`.

@@ -113,7 +113,7 @@ impl Destination {
 
 /// A playback command.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum TimeMsg {
+pub enum PlaybackMsg {
     PlayPause,
     /// Advances to the next notable change, or by one event if `is_event`.
     Step {
@@ -136,7 +136,7 @@ pub enum TimeMsg {
     /// Seeks to the previous event of a kind.
     Last(Jump),
     /// Repeats the last skip with twice its time limit.
-    WaitOn,
+    KeepWaiting,
     Pace(Pace),
     /// Runs until a node applies a rule.
     UntilRule(&'static ProtocolRule),
@@ -194,7 +194,7 @@ impl PlaybackState {
 
     /// Whether playback, a skip, a round, a glide or a timed pause is in progress, so that ticks are needed.
     #[must_use]
-    pub const fn is_going(&self) -> bool {
+    pub const fn is_active(&self) -> bool {
         !matches!(self.drive, Drive::Paused)
     }
 
@@ -248,7 +248,7 @@ impl PlaybackState {
 
     /// Pauses briefly after a user action, so that the user can look at the cluster before playback continues. A
     /// round or a glide does not continue.
-    pub const fn look_first(&mut self) {
+    pub const fn pause_to_look(&mut self) {
         if matches!(self.drive, Drive::Round(_) | Drive::Glide(_)) {
             self.drive = Drive::Paused;
         }
@@ -268,10 +268,10 @@ impl PlaybackState {
     /// Pauses briefly after the user's action, or long enough to read its [callout](crate::app::stage::callout) if it
     /// delivered a message. Decisions that were already shown get callouts again.
     pub(crate) fn pause_after_action(&mut self, session: &Session) {
-        self.look_first();
+        self.pause_to_look();
         self.end_watching();
         self.callout_pauses.shown_decisions.clear();
-        if self.callout_pauses.is_enabled && self.is_going() {
+        if self.callout_pauses.is_enabled && self.is_active() {
             self.pause_for_callout(session);
         }
     }
@@ -290,7 +290,7 @@ impl PlaybackState {
     /// Starts playback that continues until the user pauses it, replacing any other destination.
     pub const fn play(&mut self) {
         self.drive = Drive::Playing;
-        self.look_first();
+        self.pause_to_look();
     }
 
     /// Plays up to a moment that lies ahead, and [skips no result](super::watching).
@@ -336,15 +336,18 @@ impl PlaybackState {
     }
 
     /// Handles a playback command, and returns the notice to show, if any.
-    pub fn update(&mut self, msg: TimeMsg, session: &mut Session) -> Option<Notice> {
-        if matches!(msg, TimeMsg::Back { .. } | TimeMsg::GoTo(_) | TimeMsg::GoToStep(_) | TimeMsg::Last(_)) {
+    pub fn update(&mut self, msg: PlaybackMsg, session: &mut Session) -> Option<Notice> {
+        if matches!(
+            msg,
+            PlaybackMsg::Back { .. } | PlaybackMsg::GoTo(_) | PlaybackMsg::GoToStep(_) | PlaybackMsg::Last(_)
+        ) {
             self.callout_pauses.shown_decisions.clear();
         }
         match msg {
-            TimeMsg::PlayPause if self.is_going() => self.stop(),
-            TimeMsg::PlayPause => self.play(),
-            TimeMsg::Step { is_event } => return self.step(is_event, session),
-            TimeMsg::Back { is_event } => {
+            PlaybackMsg::PlayPause if self.is_active() => self.stop(),
+            PlaybackMsg::PlayPause => self.play(),
+            PlaybackMsg::Step { is_event } => return self.step(is_event, session),
+            PlaybackMsg::Back { is_event } => {
                 self.stop();
                 self.is_single = is_event;
                 if self.task_moves.reverse(session) {
@@ -357,34 +360,34 @@ impl PlaybackState {
                     None => step_back(session),
                 }
             }
-            TimeMsg::GoTo(at_us) => {
+            PlaybackMsg::GoTo(at_us) => {
                 self.stop();
                 self.is_single = false;
                 session.seek_time(at_us);
             }
-            TimeMsg::GoToStep(step) => {
+            PlaybackMsg::GoToStep(step) => {
                 self.stop();
                 self.is_single = false;
                 session.seek(step.min(session.length()));
             }
-            TimeMsg::PlayTo(step) => {
+            PlaybackMsg::PlayTo(step) => {
                 self.play();
                 self.drive = Drive::PlayingTo(Destination::new(session, step));
             }
-            TimeMsg::Task => {
+            PlaybackMsg::Task => {
                 self.stop();
                 self.is_single = true;
                 session.step_task();
             }
-            TimeMsg::Last(jump) => {
+            PlaybackMsg::Last(jump) => {
                 self.stop();
                 self.is_single = false;
                 session.seek(session.last_before(jump).unwrap_or(0));
             }
-            TimeMsg::Until(condition) => self.start_skip(Skip::new(Target::Condition(condition), session), session),
-            TimeMsg::UntilRule(rule) => self.start_skip(Skip::new(Target::Rule(rule), session), session),
-            TimeMsg::WaitOn => self.start_skip(self.last_skip?.with_doubled_limit(session), session),
-            TimeMsg::Pace(pace) => self.pace = pace,
+            PlaybackMsg::Until(condition) => self.start_skip(Skip::new(Target::Condition(condition), session), session),
+            PlaybackMsg::UntilRule(rule) => self.start_skip(Skip::new(Target::Rule(rule), session), session),
+            PlaybackMsg::KeepWaiting => self.start_skip(self.last_skip?.with_doubled_limit(session), session),
+            PlaybackMsg::Pace(pace) => self.pace = pace,
         }
         None
     }
@@ -631,7 +634,7 @@ mod tests {
     #[test]
     fn the_first_election_can_be_followed() {
         let (mut playback, mut session) = (PlaybackState::default(), Session::newcomer());
-        playback.update(TimeMsg::PlayPause, &mut session);
+        playback.update(PlaybackMsg::PlayPause, &mut session);
         let first_request_ms = play(&mut playback, &mut session, |session| session.sim().flights().next().is_some());
         assert!((1_000.0..4_000.0).contains(&first_request_ms), "somebody asks after {first_request_ms} ms");
         let election_ms = play(&mut playback, &mut session, |session| session.leader().is_some());
@@ -643,9 +646,9 @@ mod tests {
         let (mut playback, mut session) = (PlaybackState::default(), Session::newcomer());
         let mut positions = vec![session.position()];
         for _ in 0..12 {
-            playback.update(TimeMsg::Step { is_event: false }, &mut session);
+            playback.update(PlaybackMsg::Step { is_event: false }, &mut session);
             let drawn_scene = scene(&session);
-            while playback.is_going() {
+            while playback.is_active() {
                 playback.tick(50.0, &mut session, &drawn_scene, 10);
             }
             assert!(session.position() > positions[positions.len() - 1]);
@@ -653,7 +656,7 @@ mod tests {
         }
         while let Some(position) = positions.pop() {
             assert_eq!(session.position(), position);
-            playback.update(TimeMsg::Back { is_event: false }, &mut session);
+            playback.update(PlaybackMsg::Back { is_event: false }, &mut session);
         }
         assert_eq!(session.position(), 0);
     }
@@ -662,8 +665,8 @@ mod tests {
     fn ten_presses_are_ten_events_without_waiting() {
         let (mut playback, mut session) = (PlaybackState::default(), Session::newcomer());
         for _ in 0..10 {
-            playback.update(TimeMsg::Step { is_event: true }, &mut session);
+            playback.update(PlaybackMsg::Step { is_event: true }, &mut session);
         }
-        assert_eq!((session.position(), playback.is_going()), (10, false));
+        assert_eq!((session.position(), playback.is_active()), (10, false));
     }
 }

@@ -40,7 +40,7 @@ pub(crate) const fn change_pause_ms(change: Change) -> f64 {
 
 /// Whether a message is worth watching: it is not routine, lost or held.
 fn is_worth_watching(flight: &Rc<Flight>) -> bool {
-    !flight.is_quiet && flight.lost.is_none() && flight.held.is_none()
+    !flight.is_routine && flight.lost.is_none() && flight.held.is_none()
 }
 
 #[expect(clippy::cast_precision_loss, reason = "the time between two events is short")]

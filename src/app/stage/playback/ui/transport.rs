@@ -1,7 +1,7 @@
 //! The *Back*, *Play* and *Step* buttons of runs, imported logs and practice answers.
 
 use crate::app::common::ui::button::{Button, ButtonKind};
-use crate::app::stage::playback::model::player::TimeMsg;
+use crate::app::stage::playback::model::player::PlaybackMsg;
 use crate::label;
 use yew::prelude::*;
 
@@ -29,7 +29,7 @@ pub struct TransportProps {
     /// Whether there is nothing to go back to.
     #[prop_or_default]
     pub is_at_start: bool,
-    pub send: Callback<TimeMsg>,
+    pub send: Callback<PlaybackMsg>,
     /// A menu that is attached to *Step*.
     #[prop_or_default]
     pub children: Html,
@@ -40,7 +40,7 @@ pub fn Transport(
     TransportProps { is_playing, is_play_primary, is_step_primary, frame_progress, is_at_start, send, children }: &TransportProps,
 ) -> Html {
     // With `is_event: false`, *Back* and *Step* move by one notable change instead of one event.
-    let send_on_click = |msg: TimeMsg| send.reform(move |_: MouseEvent| msg);
+    let send_on_click = |msg: PlaybackMsg| send.reform(move |_: MouseEvent| msg);
     let (is_first_frame, is_last_frame) =
         frame_progress.map_or((false, false), |(current, last)| (current == 0, current == last));
     // The icons are two bars for *Pause*, and a triangle for *Play*.
@@ -54,7 +54,7 @@ pub fn Transport(
             <Button
                 label={label!("page-step-back")}
                 unavailable={is_first_frame || *is_at_start}
-                onclick={send_on_click(TimeMsg::Back { is_event: false })}
+                onclick={send_on_click(PlaybackMsg::Back { is_event: false })}
             >
                 { button_icon("M12 2V14L5 8ZM3 2H5V14H3Z") }
                 <span class="caption">{ label!("control-back") }</span>
@@ -63,7 +63,7 @@ pub fn Transport(
                 kind={ButtonKind::primary_if(*is_play_primary)}
                 class={classes!("play", is_play_primary.then_some("next"))}
                 label={play_label.clone()}
-                onclick={send_on_click(TimeMsg::PlayPause)}
+                onclick={send_on_click(PlaybackMsg::PlayPause)}
             >
                 { button_icon(play_icon) }
                 <span class="caption">{ play_label }</span>
@@ -73,7 +73,7 @@ pub fn Transport(
                 class={classes!(is_step_primary.then_some("next"))}
                 label={label!("page-step")}
                 unavailable={is_last_frame}
-                onclick={send_on_click(TimeMsg::Step { is_event: false })}
+                onclick={send_on_click(PlaybackMsg::Step { is_event: false })}
             >
                 <span class="caption">{ label!("page-step") }</span>
                 { button_icon("M4 2V14L11 8ZM11 2H13V14H11Z") }

@@ -20,13 +20,13 @@ const STEPS_PER_CALL: u32 = 2_000;
 
 /// The placeholder target of a run that a lesson supplies. A variant of its own would be a breaking change to the
 /// public [`ComparisonTarget`].
-const UNUSED_TARGET: ComparisonTarget = ComparisonTarget::Future(0);
+const UNUSED_TARGET: ComparisonTarget = ComparisonTarget::Branch(0);
 
 /// The run to compare with.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ComparisonTarget {
     /// The branch with this id.
-    Future(u32),
+    Branch(u32),
     /// The same run under the other protocol.
     Protocol,
 }
@@ -74,7 +74,7 @@ impl ComparedRun {
     #[must_use]
     pub fn new(session: &Session, target: ComparisonTarget) -> Option<Self> {
         let mut compared_run = match target {
-            ComparisonTarget::Future(id) => {
+            ComparisonTarget::Branch(id) => {
                 let branch = session.beside(id)?;
                 Self { url_parameter: branch_value(&branch), ..Self::from_session(branch, target) }
             }
@@ -119,7 +119,7 @@ impl ComparedRun {
         let protocol_name = |session: &Session| language().words_of(session.sim()).protocol.to_owned();
         match self.target {
             _ if self.is_from_lesson => None,
-            ComparisonTarget::Future(id) => Some([session.branch(), id].map(|id| branch_name(session, id))),
+            ComparisonTarget::Branch(id) => Some([session.branch(), id].map(|id| branch_name(session, id))),
             ComparisonTarget::Protocol => Some([session, &self.session].map(protocol_name)),
         }
     }
@@ -134,7 +134,7 @@ impl ComparedRun {
 
     /// The branch or protocol that is being compared.
     #[must_use]
-    pub const fn which(&self) -> ComparisonTarget {
+    pub const fn target(&self) -> ComparisonTarget {
         self.target
     }
 

@@ -8,7 +8,7 @@ use super::toolbar::ToolbarMsg;
 use super::view_state::{Overlay, ViewMsg, Viewpoint};
 use crate::app::common::view::options::RunOption;
 use crate::app::stage::cluster::model::actions::ClusterAction;
-use crate::app::stage::playback::model::player::TimeMsg;
+use crate::app::stage::playback::model::player::PlaybackMsg;
 use crate::app::stage::saved_runs::model::current::RunsMsg;
 use crate::lesson::story::Bidder;
 use crate::lesson::walkthrough::{Step, Walkthrough};
@@ -32,7 +32,7 @@ pub enum Redraw {
 #[derive(Clone, Debug)]
 pub enum Effect {
     /// Plays, steps or seeks.
-    Playback(TimeMsg),
+    Playback(PlaybackMsg),
     /// Runs a node's next task, after whatever has to happen first.
     RunNextTask(ReplicaId),
     /// Lists a node's tasks in the *Executor* panel.

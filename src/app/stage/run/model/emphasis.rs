@@ -51,7 +51,7 @@ impl<'a> RunContext<'a> {
             Some(previous) => previous.position != beat.position,
             None => passage.is_answer || beat.movement.is_some(),
         };
-        is_new_event || beat.is_decision || self.view_state.is_close
+        is_new_event || beat.is_decision || self.view_state.is_protocol_view
     }
 
     /// Whether *Continue* leads through a lesson's sentences, rather than on from a question or a result.
@@ -62,12 +62,12 @@ impl<'a> RunContext<'a> {
 
     /// Whether the sentences are following each other without *Continue*.
     pub(crate) fn is_playing_beats(&self) -> bool {
-        self.lesson_player.pacing != Pacing::Waiting && self.playback.is_going()
+        self.lesson_player.pacing != Pacing::Waiting && self.playback.is_active()
     }
 
     /// Whether the sentences' buttons replace the footer. The protocol view is for exploring, so it keeps both.
     pub(crate) fn hides_transport(&self) -> bool {
-        self.is_reading() && !self.view_state.is_close
+        self.is_reading() && !self.view_state.is_protocol_view
     }
 
     /// Whether one press has just delivered several messages. The last of them is no more important than the others.
@@ -102,15 +102,15 @@ impl<'a> RunContext<'a> {
             return beat.is_decision;
         }
         // The list of tasks already says what the node did.
-        if self.view_state.is_close && self.protocol_view.pane == Pane::Executor {
+        if self.view_state.is_protocol_view && self.protocol_view.pane == Pane::Executor {
             return false;
         }
         // After a round, the headline has its result, and the last decision is usually about something else.
-        if self.is_sandbox() && !self.view_state.is_close && self.is_after_round() {
+        if self.is_sandbox() && !self.view_state.is_protocol_view && self.is_after_round() {
             return false;
         }
         // During playback, events pass too quickly to read, so a bubble appears only while the player lingers on it.
-        if self.playback.is_going() {
+        if self.playback.is_active() {
             return self.playback.is_lingering_on_callout(session);
         }
         // Where a chapter stops, or before a challenge starts, the lesson's text describes the whole situation and not

@@ -138,7 +138,7 @@ impl LessonPlayer {
     }
 
     /// Pauses the lesson because another run replaces its run, and clears the answer to the previous run's question.
-    pub fn go_away(&mut self) {
+    pub fn pause_for_other_run(&mut self) {
         self.leave();
         (self.answer, self.is_run_replaced) = (None, true);
     }

@@ -45,8 +45,8 @@ fn voter_change_offer(sim: &Sim, node: ReplicaId) -> Option<Offer<ClusterAction>
 fn stopped_node_actions(session: &Session, node: ReplicaId) -> Vec<Offer<ClusterAction>> {
     let sim = session.sim();
     let mut offers = vec![
-        offer("action-restart", 'S', ClusterAction::Start { node, is_wiped: false }),
-        offer("action-restart-with-an-empty-disk", 'E', ClusterAction::Start { node, is_wiped: true }),
+        offer("action-restart", 'S', ClusterAction::Restart { node, is_wiped: false }),
+        offer("action-restart-with-an-empty-disk", 'E', ClusterAction::Restart { node, is_wiped: true }),
     ];
     // A voter that is down can be removed. In Raft, it can also be replaced by a running node that is not a voter.
     if let Some(removal) = voter_change_offer(sim, node).filter(|_| sim.voters().contains(node)) {
@@ -73,7 +73,7 @@ fn node_actions(session: &Session, node: ReplicaId) -> Vec<Offer<ClusterAction>>
     }
     let sides = partition_sides(sim);
     if sides.iter().any(|side| side.contains(node) && side.len() > 1) {
-        let isolate = ClusterAction::CutOff { nodes: ReplicaSet::only(node), with_client: false };
+        let isolate = ClusterAction::Partition { nodes: ReplicaSet::only(node), with_client: false };
         offers.push(offer("action-isolate", 'X', isolate));
     }
     // Each other side is named after its first node.
@@ -89,7 +89,7 @@ fn node_actions(session: &Session, node: ReplicaId) -> Vec<Offer<ClusterAction>>
     }
     let is_raft = sim.settings().protocol.answers_clients();
     if is_raft && !is_leader && sim.voters().contains(node) && sim.leader().is_some() {
-        offers.push(offer("action-transfer-leadership", 'O', ClusterAction::HandOver(node)));
+        offers.push(offer("action-transfer-leadership", 'O', ClusterAction::TransferLeadership(node)));
     }
     offers.extend(voter_change_offer(sim, node));
     offers
@@ -118,7 +118,7 @@ fn client_actions(session: &Session, number: u8) -> Vec<Offer<ClusterAction>> {
     let toggle_label_id = if is_writing { "action-stop-writing" } else { "action-write-continuously" };
     let mut offers = vec![
         offer("action-write", 'W', ClusterAction::Write),
-        offer(toggle_label_id, 'Y', ClusterAction::WriteSteadily(!is_writing)),
+        offer(toggle_label_id, 'Y', ClusterAction::WriteContinuously(!is_writing)),
     ];
     if session.base().protocol.answers_clients() {
         offers.push(offer("action-read", 'R', ClusterAction::Read));

@@ -121,7 +121,7 @@ impl ProtocolView {
 
     /// Copies the selection from the view state, but keeps the previous one while *Share* is open.
     pub(crate) fn sync_selection(&mut self, view_state: &ViewState) {
-        self.selection = match (view_state.chosen, view_state.overlay()) {
+        self.selection = match (view_state.selected, view_state.overlay()) {
             (Some(selected), _) => Some((selected, false)),
             (None, Overlay::Details(selected)) => Some((selected, true)),
             (None, Overlay::Share) => self.selection,

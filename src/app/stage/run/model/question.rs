@@ -49,7 +49,7 @@ impl<'a> RunContext<'a> {
         let is_at_linked_moment =
             session.position() == question.position && session.sim().tasks_into() == self.linked_moment()?.tasks;
         let is_at_question = session.begun() == question.position || is_at_linked_moment;
-        (is_at_question && self.lesson_player.answer().is_none() && !self.playback.is_going()).then_some(question)
+        (is_at_question && self.lesson_player.answer().is_none() && !self.playback.is_active()).then_some(question)
     }
 
     /// The unanswered question, also while the user watches what led to it. The narration could give its answer away.
@@ -92,7 +92,7 @@ impl<'a> RunContext<'a> {
         self.is_guest
             && self.is_sandbox()
             && self.view_state.live_question.is_none()
-            && !self.playback.is_going()
+            && !self.playback.is_active()
             && session.to_undo().is_none()
             && (setup.count() as u64 + 1..=session.length()).contains(&moment.position)
             && session.position() <= moment.position
@@ -108,19 +108,19 @@ impl<'a> RunContext<'a> {
     pub(crate) fn is_at_question_ending(&self) -> bool {
         let Some((session, ending)) = self.session.zip(self.view_state.question_ending) else { return false };
         let is_after_question = self.asked_question().is_some_and(|question| question.position < ending.position);
-        session.position() == ending.position && is_after_question && !self.playback.is_going()
+        session.position() == ending.position && is_after_question && !self.playback.is_active()
     }
 
     /// Whether the toolbar and the playback controls are hidden, so that the question and its answer have the screen.
     /// They appear when the user continues past the answer, or stops anywhere else.
     pub(crate) fn withholds_controls(&self) -> bool {
-        let is_on_the_way = self.playback.is_going() && self.question_ending_ahead().is_some();
+        let is_on_the_way = self.playback.is_active() && self.question_ending_ahead().is_some();
         self.view_state.question_ending.is_some_and(|ending| !ending.is_exploring)
             && self.is_asking()
             && (self.shown_question().is_some() || is_on_the_way || self.is_at_question_ending())
     }
 
     pub(crate) fn can_return_to_question(&self) -> bool {
-        self.view_state.question_ending.is_some() && self.question().is_none() && !self.playback.is_going()
+        self.view_state.question_ending.is_some() && self.question().is_none() && !self.playback.is_active()
     }
 }

@@ -62,7 +62,7 @@ impl RunContext<'_> {
     /// Whether a challenge's turn is still playing, or waiting is enough to solve the open task.
     pub(crate) fn awaits_result(&self) -> bool {
         let is_open = self.challenge_attempt().is_some_and(|attempt| attempt.failure().is_none());
-        is_open && self.playback.is_going() || self.solving_position().is_some()
+        is_open && self.playback.is_active() || self.solving_position().is_some()
     }
 
     /// Where the result of the student's move appears, if it is still to come.

@@ -2,7 +2,7 @@
 //! its position in the run until the next one begins.
 
 use super::context::RunContext;
-use crate::app::stage::playback::model::player::TimeMsg;
+use crate::app::stage::playback::model::player::PlaybackMsg;
 
 impl RunContext<'_> {
     /// The current chapter, from 0, if the run has several. A single chapter is a question that came with a link.
@@ -16,11 +16,11 @@ impl RunContext<'_> {
 
     /// The message that leads to the next or the previous chapter.
     #[must_use]
-    pub fn adjacent_chapter_msg(&self, is_next: bool) -> Option<TimeMsg> {
+    pub fn adjacent_chapter_msg(&self, is_next: bool) -> Option<PlaybackMsg> {
         let current_index = self.scenario_chapter_index()?;
         let target_index = if is_next { current_index + 1 } else { current_index.checked_sub(1)? };
         let position = self.session?.base().chapters.get(target_index)?.position;
-        Some(if is_next { TimeMsg::PlayTo(position) } else { TimeMsg::GoToStep(position) })
+        Some(if is_next { PlaybackMsg::PlayTo(position) } else { PlaybackMsg::GoToStep(position) })
     }
 
     /// Whether the page's primary button is another one than *Play*. A lesson, a chapter, a question, and the start and
@@ -32,15 +32,14 @@ impl RunContext<'_> {
             || self.is_at_start()
             || self.is_at_question_ending()
             || self.shown_question().is_some()
-            || self.can_watch() && !self.view_state.is_close
+            || self.can_watch() && !self.view_state.is_protocol_view
     }
 
     /// Whether a run without chapters is paused at its start, in the simple view.
     #[must_use]
     pub fn is_at_start(&self) -> bool {
-        // `is_close` is set in the protocol view, which takes a closer look at the run.
-        let is_simple_view = !self.view_state.is_close;
+        let is_simple_view = !self.view_state.is_protocol_view;
         let is_before_first_event = self.session.is_some_and(|session| session.begun() == 0);
-        is_simple_view && is_before_first_event && self.scenario_chapter_index().is_none() && !self.playback.is_going()
+        is_simple_view && is_before_first_event && self.scenario_chapter_index().is_none() && !self.playback.is_active()
     }
 }

@@ -18,7 +18,7 @@ impl RunContext<'_> {
         if !self.acts_on_picture() {
             return actions;
         }
-        let is_simple_view = !self.view_state.is_close;
+        let is_simple_view = !self.view_state.is_protocol_view;
         match actions[..] {
             // The drops come first, so that going back to the partition finds the messages gone.
             [.., Action::Command(Command::Partition { .. } | Command::SetCut { is_cut: true, .. })] => {

@@ -17,7 +17,7 @@ use crate::session::Session;
 impl RunContext<'_> {
     /// Whether playback waits for the user, who is reading a panel or the inspector, or choosing a target.
     pub(crate) const fn suspends_playback(&self) -> bool {
-        self.view_state.holds_time() || self.toolbar.tool.is_some()
+        self.view_state.suspends_playback() || self.toolbar.tool.is_some()
     }
 
     /// Whether the toolbar offers actions. A lesson allows them only during a task.
@@ -32,7 +32,7 @@ impl RunContext<'_> {
 
     /// Whether that run is shown in the simple view.
     pub(crate) fn is_simple_sandbox(&self) -> bool {
-        self.is_sandbox() && !self.view_state.is_close
+        self.is_sandbox() && !self.view_state.is_protocol_view
     }
 
     /// The nodes that the waiting action cannot apply to.

@@ -110,16 +110,16 @@ pub enum Tab {
 #[derive(Clone, Debug)]
 pub enum ViewMsg {
     /// Selects a subject; selecting it again clears the selection.
-    Choose(Option<Selected>),
+    Select(Option<Selected>),
     /// Opens a panel, or closes it if it is open.
     Show(Panel),
     /// Switches between the simple and the protocol view.
-    Closer,
+    ToggleProtocolView,
     Tab(Tab),
     /// Sets the filter of *History*.
-    Sieve(EventFilter),
+    FilterHistory(EventFilter),
     /// Hides or shows a category of messages, such as heartbeats, given by its index in [`TrafficKinds`].
-    Kind(usize),
+    ToggleTraffic(usize),
     /// Sets the virtual time from which *Statistics* counts, in microseconds.
     CountFrom(u64),
     /// Shows or hides the definition of a word from the glossary.
@@ -159,21 +159,21 @@ impl Viewpoint {
 #[derive(Clone, Debug, Default)]
 pub struct ViewState {
     /// The selected node, message or other subject, which the inspector shows.
-    pub chosen: Option<Selected>,
+    pub selected: Option<Selected>,
     pub panel: Panel,
     /// Whether the protocol view is shown.
-    pub is_close: bool,
+    pub is_protocol_view: bool,
     pub tab: Tab,
     /// The filter of *History*.
-    pub sieve: EventFilter,
+    pub history_filter: EventFilter,
     /// The hidden categories of messages.
-    pub hidden: TrafficKinds,
+    pub hidden_traffic: TrafficKinds,
     /// The virtual time from which *Statistics* counts.
     pub counts_from_us: u64,
     /// The word from the glossary whose definition is shown.
     pub explained: Option<GlossaryTerm>,
     /// The question that the user is writing for a shared link.
-    pub asks: QuestionDraft,
+    pub question_draft: QuestionDraft,
     /// Whether the open panel explains why no leader can be elected.
     pub asks_why: bool,
     /// The timer or task in the inspector, which [`Selected`] cannot name.
@@ -226,7 +226,7 @@ impl ViewState {
 
     /// The subject of the inspector, whether or not *More* is unfolded.
     pub(crate) const fn subject(&self) -> Option<Selected> {
-        match (self.chosen, self.panel) {
+        match (self.selected, self.panel) {
             (Some(subject), _) | (None, Panel::Details(subject)) => Some(subject),
             _ => None,
         }
@@ -249,18 +249,18 @@ impl ViewState {
         if matches!(self.panel, Panel::Details(_)) {
             self.close();
         }
-        (self.chosen, self.selected_timer) = (subject, None);
+        (self.selected, self.selected_timer) = (subject, None);
     }
 
     /// Shows an event in the inspector. A delivery selects its message, and any other event is the `selected_timer`.
     pub(crate) fn select_event(&mut self, event: EventName) {
         self.select(message_of(event).map(Selected::Message));
-        self.selected_timer = self.chosen.is_none().then_some(event);
+        self.selected_timer = self.selected.is_none().then_some(event);
     }
 
     /// Clears the selection. That closes the inspector, unless it is open as [`Panel::Details`].
     pub(crate) const fn deselect(&mut self) {
-        (self.chosen, self.selected_timer) = (None, None);
+        (self.selected, self.selected_timer) = (None, None);
     }
 
     /// The panel in the run's sidebar, even while a screen covers it. For example, if the user opens *Branches* and
@@ -316,18 +316,18 @@ impl ViewState {
 
     pub fn update(&mut self, msg: ViewMsg) {
         match msg {
-            ViewMsg::Choose(selected) => self.select(if self.chosen == selected { None } else { selected }),
+            ViewMsg::Select(selected) => self.select(if self.selected == selected { None } else { selected }),
             ViewMsg::AskWhy => self.asks_why = true,
             ViewMsg::Show(panel) if panel != self.panel => self.set_panel(panel),
             ViewMsg::Show(_) => self.dismiss(),
-            ViewMsg::Closer => {
+            ViewMsg::ToggleProtocolView => {
                 self.deselect();
-                self.is_close = !self.is_close;
+                self.is_protocol_view = !self.is_protocol_view;
             }
             ViewMsg::Tab(tab) => self.tab = tab,
-            ViewMsg::Sieve(filter) => self.sieve = filter,
-            ViewMsg::Kind(kind_index) => self.hidden = self.hidden.toggled(kind_index),
-            ViewMsg::Ask(question_draft) => self.asks = question_draft,
+            ViewMsg::FilterHistory(filter) => self.history_filter = filter,
+            ViewMsg::ToggleTraffic(kind_index) => self.hidden_traffic = self.hidden_traffic.toggled(kind_index),
+            ViewMsg::Ask(question_draft) => self.question_draft = question_draft,
             ViewMsg::CountFrom(start_us) => self.counts_from_us = start_us,
             ViewMsg::Explain(term) => self.explained = if self.explained == Some(term) { None } else { Some(term) },
         }
@@ -335,13 +335,13 @@ impl ViewState {
 
     /// Whether the inspector or an open panel suspends playback.
     #[must_use]
-    pub const fn holds_time(&self) -> bool {
-        self.chosen.is_some() || self.selected_timer.is_some() || self.suspends_playback
+    pub const fn suspends_playback(&self) -> bool {
+        self.selected.is_some() || self.selected_timer.is_some() || self.suspends_playback
     }
 
     /// Lets playback resume: clears the selection and closes the panel. Panels that are useful while the run plays,
     /// such as *Network and clients* and *Branches*, stay open.
-    pub const fn move_on(&mut self) {
+    pub const fn release_playback(&mut self) {
         self.deselect();
         self.suspends_playback = false;
         self.covered_overlay = Overlay::None;
@@ -355,7 +355,7 @@ impl ViewState {
 
     /// Closes the panel and the inspector.
     pub const fn close(&mut self) {
-        self.move_on();
+        self.release_playback();
         self.panel = Panel::Narration;
     }
 }
@@ -368,11 +368,11 @@ mod tests {
     fn an_overlay_without_a_panel_variant_opens_and_closes() {
         let mut view_state = ViewState::default();
         view_state.show(Overlay::Disks);
-        assert_eq!((view_state.overlay(), view_state.holds_time()), (Overlay::Disks, true));
+        assert_eq!((view_state.overlay(), view_state.suspends_playback()), (Overlay::Disks, true));
         view_state.update(ViewMsg::Show(Panel::Menu));
         assert_eq!(view_state.overlay(), Overlay::None);
         view_state.show(Overlay::Disks);
-        view_state.move_on();
+        view_state.release_playback();
         assert_eq!(view_state.overlay(), Overlay::None);
         view_state.show(Overlay::Branches);
         assert_eq!((view_state.panel, view_state.overlay()), (Panel::Futures, Overlay::Branches));

@@ -2,14 +2,13 @@
 //! return.
 //!
 //! Invalid input never opens as a different run, and opening a run never discards one of the user's. A run from a link
-//! is a *guest*: it is saved only once the user edits it. Each saved run has its own entry in the [`store`]. In
-//! public names, *keep* means to save there, and *address* means the URL.
+//! is a *guest*: it is saved only once the user edits it. Each saved run has its own entry in the [`store`].
 
 use super::opening::{Progress, Replay};
 use super::store::{EncodedRun, SaveState, SavedRun};
 use super::{input, store};
 use crate::app::common::model::environment::PageEnvironment;
-use crate::scenario;
+use crate::scenario::Run;
 use crate::scenario::link::LinkError;
 use crate::session::{SavedBranch, Session};
 use crate::text::{Failure, Notice};
@@ -22,18 +21,18 @@ pub enum Source {
     /// The URL.
     Address,
     /// Browser storage, at startup.
-    Kept,
+    Storage,
     /// A file, a paste, or the list of saved runs.
-    Given,
+    Input,
 }
 
 /// The current run, or why there is none.
 #[derive(Clone, Debug)]
-pub enum Run {
+pub enum CurrentRun {
     /// The first run is still being replayed.
     Opening,
     /// The link is invalid.
-    Bad(LinkError),
+    InvalidLink(LinkError),
     Shown(Box<Session>),
 }
 
@@ -51,11 +50,11 @@ pub enum RunsMsg {
     /// The URL fragment changed; it may be empty.
     Address(String),
     /// Opens a scenario, a link or a fragment.
-    Given(String),
+    OpenText(String),
     /// Continues or cancels a long replay.
-    Answer(bool),
+    ConfirmReplay(bool),
     /// Starts a new run.
-    Begin(Box<scenario::Run>),
+    Begin(Box<Run>),
     /// Returns to the user's own run, or to the previous one.
     Back,
     /// Opens a saved run by its id.
@@ -67,7 +66,7 @@ pub enum RunsMsg {
 /// The current run, the run that is being opened, and the runs to which the user can return.
 #[derive(Clone, Debug)]
 pub struct Runs {
-    run: Run,
+    current: CurrentRun,
     is_guest: bool,
     /// Whether the guest is an attempt at a lesson's task, which is stored with that task.
     is_attempt: bool,
@@ -94,7 +93,7 @@ pub struct Runs {
 impl Default for Runs {
     fn default() -> Self {
         Self {
-            run: Run::Opening,
+            current: CurrentRun::Opening,
             is_guest: false,
             is_attempt: false,
             is_resumed: false,
@@ -119,19 +118,19 @@ pub fn is_run(text: &str) -> bool {
 impl Runs {
     /// The current run, or the reason why there is none.
     #[must_use]
-    pub const fn run(&self) -> &Run {
-        &self.run
+    pub const fn current(&self) -> &CurrentRun {
+        &self.current
     }
 
     /// The session of the current run, if one is open.
     #[must_use]
     pub fn session(&self) -> Option<&Session> {
-        if let Run::Shown(session) = &self.run { Some(session) } else { None }
+        if let CurrentRun::Shown(session) = &self.current { Some(session) } else { None }
     }
 
     /// Like [`session`](Self::session), but mutable.
     pub fn session_mut(&mut self) -> Option<&mut Session> {
-        if let Run::Shown(session) = &mut self.run { Some(session) } else { None }
+        if let CurrentRun::Shown(session) = &mut self.current { Some(session) } else { None }
     }
 
     /// The number of runs shown so far, and whether another is being opened. A caller compares this before and after
@@ -219,11 +218,11 @@ impl Runs {
     pub fn update(&mut self, msg: RunsMsg, environment: &mut dyn PageEnvironment) -> Option<Notice> {
         match msg {
             RunsMsg::Address(fragment) => self.open_fragment(&fragment, environment),
-            RunsMsg::Given(text) => self.open_text(&text, environment),
-            RunsMsg::Answer(should_continue) => self.confirm_replay(should_continue, environment),
+            RunsMsg::OpenText(text) => self.open_text(&text, environment),
+            RunsMsg::ConfirmReplay(should_continue) => self.confirm_replay(should_continue, environment),
             RunsMsg::Begin(run) => Some(self.start(*run, environment)),
             RunsMsg::Back => self.go_back(environment),
-            RunsMsg::OpenSaved(id) => self.open_saved(store::load(&id, environment)?, Source::Given, environment),
+            RunsMsg::OpenSaved(id) => self.open_saved(store::load(&id, environment)?, Source::Input, environment),
             RunsMsg::DeleteSaved(id) => {
                 if !store::delete(&id, environment) {
                     return Some(Notice::Failed(Failure::NotDeleted));
@@ -231,14 +230,14 @@ impl Runs {
                 self.own_run.take_if(|run| run.save_state.id() == Some(&id));
                 self.previous_runs.retain(|run| run.save_state.id() != Some(&id));
                 // There may now be space for a run that did not fit.
-                self.keep(environment);
+                self.save(environment);
                 self.warning()
             }
         }
     }
 
     /// Replaces the current run with a new one, unless that is invalid.
-    pub(crate) fn start(&mut self, run: scenario::Run, environment: &mut dyn PageEnvironment) -> Notice {
+    pub(crate) fn start(&mut self, run: Run, environment: &mut dyn PageEnvironment) -> Notice {
         match Session::from_run(run) {
             Ok(session) => {
                 self.begin(session, environment);
@@ -307,13 +306,13 @@ impl Runs {
                 self.open_own_run(environment)
             }
         };
-        self.keep(environment);
+        self.save(environment);
         notice
     }
 
     fn open_fragment(&mut self, fragment: &str, environment: &mut dyn PageEnvironment) -> Option<Notice> {
         self.is_from_address = false;
-        self.keep(environment);
+        self.save(environment);
         self.pending_replay = None;
         match input::decode_fragment(fragment) {
             Ok(Some(run)) => self.open(vec![run.into()], Source::Address, SaveState::default(), environment),
@@ -327,7 +326,7 @@ impl Runs {
 
     fn open_text(&mut self, text: &str, environment: &mut dyn PageEnvironment) -> Option<Notice> {
         match input::branches(text) {
-            Ok(branches) => self.open(branches, Source::Given, SaveState::default(), environment),
+            Ok(branches) => self.open(branches, Source::Input, SaveState::default(), environment),
             Err(error) => Some(Notice::CannotOpen(error)),
         }
     }
@@ -345,19 +344,18 @@ impl Runs {
             self.show_default_run(/* is_guest */ false);
             return None;
         };
-        self.open_saved(saved_run, Source::Kept, environment)
+        self.open_saved(saved_run, Source::Storage, environment)
     }
 
     fn show_default_run(&mut self, is_guest: bool) {
-        let session =
-            Session::from_run(scenario::Run::newcomer().into_new_run()).expect("the default cluster is valid");
+        let session = Session::from_run(Run::newcomer().into_new_run()).expect("the default cluster is valid");
         self.set_current(OpenRun { session: Box::new(session), is_guest, save_state: SaveState::default() });
     }
 
     /// Shows the error of an invalid link instead of a run.
     fn show_link_error(&mut self, error: LinkError) {
         self.set_current_aside();
-        self.run = Run::Bad(error);
+        self.current = CurrentRun::InvalidLink(error);
     }
 
     /// Removes the current run. If it is the user's own, it is kept in memory so that the user can return to it.
@@ -370,7 +368,7 @@ impl Runs {
     /// Removes and returns the current run.
     fn take_current(&mut self) -> Option<OpenRun> {
         let save_state = std::mem::take(&mut self.save_state);
-        let Run::Shown(session) = std::mem::replace(&mut self.run, Run::Opening) else { return None };
+        let CurrentRun::Shown(session) = std::mem::replace(&mut self.current, CurrentRun::Opening) else { return None };
         Some(OpenRun { session, is_guest: self.is_guest, save_state })
     }
 
@@ -378,7 +376,7 @@ impl Runs {
     fn set_current(&mut self, OpenRun { session, is_guest, save_state }: OpenRun) {
         self.generation += 1;
         (self.is_attempt, self.is_resumed, self.is_election) = (false, false, false);
-        (self.run, self.is_guest, self.save_state) = (Run::Shown(session), is_guest, save_state);
+        (self.current, self.is_guest, self.save_state) = (CurrentRun::Shown(session), is_guest, save_state);
     }
 
     /// Starts to replay a run. A short one is shown at once, and a longer one by a later [`tick`](Self::tick).
@@ -430,7 +428,7 @@ impl Runs {
             environment.clear_address();
         }
         if self.session().is_none() {
-            if source == Source::Kept {
+            if source == Source::Storage {
                 self.show_default_run(/* is_guest */ true);
             } else {
                 self.open_own_run(environment);
@@ -446,11 +444,11 @@ impl Runs {
                 self.show_link_error(error);
                 None
             }
-            Source::Kept => {
+            Source::Storage => {
                 self.show_default_run(/* is_guest */ true);
                 Some(Notice::LostRun)
             }
-            Source::Given => Some(Notice::CannotOpen(error)),
+            Source::Input => Some(Notice::CannotOpen(error)),
         }
     }
 
@@ -464,7 +462,7 @@ impl Runs {
     ) {
         save_state.record_replay(&session);
         self.is_from_address = source == Source::Address;
-        if source == Source::Given {
+        if source == Source::Input {
             self.replace(session, save_state, environment);
         } else {
             self.set_current_aside();
@@ -498,7 +496,7 @@ impl Runs {
     /// Shows `session` as the user's own run and saves it. The runs that it displaces are remembered for *Back*.
     fn replace(&mut self, session: Session, mut save_state: SaveState, environment: &mut dyn PageEnvironment) {
         self.pending_replay = None;
-        self.keep(environment);
+        self.save(environment);
         for run in [self.own_run.take(), self.take_current()].into_iter().flatten() {
             self.remember_for_back(run);
         }
@@ -509,7 +507,7 @@ impl Runs {
         save_state.touch();
         self.set_current(OpenRun { session: Box::new(session), is_guest: false, save_state });
         environment.clear_address();
-        self.keep(environment);
+        self.save(environment);
     }
 
     /// Keeps a run in memory. One that could not be saved is never dropped.
@@ -524,11 +522,11 @@ impl Runs {
         self.pending_replay = None;
         environment.clear_address();
         if self.is_guest || self.session().is_none() {
-            self.run = Run::Opening;
+            self.current = CurrentRun::Opening;
             return self.open_own_run(environment);
         }
         let mut open_run = self.previous_runs.pop()?;
-        self.keep(environment);
+        self.save(environment);
         // The run that is left stays in memory if only a guest takes its place, or if it could not be saved.
         match self.take_current() {
             Some(outgoing_run) if open_run.is_guest => self.own_run = Some(outgoing_run),
@@ -537,14 +535,14 @@ impl Runs {
         }
         open_run.save_state.touch();
         self.set_current(open_run);
-        self.keep(environment);
+        self.save(environment);
         self.warning()
     }
 
     /// Saves the run after an edit; a guest becomes the user's own. Returns false if the edit could not be saved.
-    pub fn acted(&mut self, environment: &mut dyn PageEnvironment) -> bool {
+    pub fn save_edit(&mut self, environment: &mut dyn PageEnvironment) -> bool {
         if self.is_election {
-            return self.keep(environment);
+            return self.save(environment);
         }
         (self.is_attempt, self.is_resumed) = (false, false);
         if std::mem::take(&mut self.is_guest)
@@ -552,13 +550,13 @@ impl Runs {
         {
             self.remember_for_back(own_run);
         }
-        self.keep(environment);
+        self.save(environment);
         !self.save_state.has_failed()
     }
 
     /// Saves the run unless it is a guest. Its link also goes to the screen that is shown after a panic, so that the
     /// run is not lost. Returns false only for the first of consecutive failures, so that the user is warned once.
-    pub fn keep(&mut self, environment: &mut dyn PageEnvironment) -> bool {
+    pub fn save(&mut self, environment: &mut dyn PageEnvironment) -> bool {
         let Some(encoded_run) = self.session().map(EncodedRun::of) else { return true };
         environment.hand_over(encoded_run.link());
         if self.is_guest {

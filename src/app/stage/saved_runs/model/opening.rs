@@ -18,11 +18,11 @@ const PROGRESS_DELAY_MS: f64 = 100.0;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Progress {
     /// The number of events replayed so far.
-    pub done: u64,
+    pub replayed_events: u64,
     /// The total number of events.
-    pub all: u64,
+    pub total_events: u64,
     /// Whether the replay is waiting for the user's confirmation.
-    pub is_asking: bool,
+    pub awaits_confirmation: bool,
 }
 
 /// A run that is being replayed.
@@ -63,7 +63,11 @@ impl Replay {
     pub(crate) fn progress(&self) -> Option<Progress> {
         let (replayed_steps, total_steps) = self.step_counts();
         let is_shown = self.awaits_confirmation || self.lasted_ms > PROGRESS_DELAY_MS;
-        is_shown.then_some(Progress { done: replayed_steps, all: total_steps, is_asking: self.awaits_confirmation })
+        is_shown.then_some(Progress {
+            replayed_events: replayed_steps,
+            total_events: total_steps,
+            awaits_confirmation: self.awaits_confirmation,
+        })
     }
 
     /// Records the user's confirmation. The replay does not ask again.
@@ -124,7 +128,7 @@ mod tests {
             let mut replay = Replay::new(vec![run.into()]).unwrap();
             (0..fast_ticks).for_each(|_| assert_eq!(replay.advance(1.0), Ok(false)));
             assert_eq!(replay.advance(10.0 * CONFIRM_AFTER_MS), Ok(false));
-            assert_eq!(replay.progress().unwrap().is_asking, is_asking);
+            assert_eq!(replay.progress().unwrap().awaits_confirmation, is_asking);
         }
     }
 }

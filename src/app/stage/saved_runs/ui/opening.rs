@@ -10,10 +10,10 @@ use yew::prelude::*;
 
 /// Shows the progress of a replay. A long one asks for confirmation.
 pub fn replay_progress(
-    Progress { done: replayed_steps, all: total_steps, is_asking: awaits_confirmation }: Progress,
+    Progress { replayed_events: replayed_steps, total_events: total_steps, awaits_confirmation }: Progress,
     send: &Callback<RunsMsg>,
 ) -> Html {
-    let send_answer = |should_continue: bool| send.reform(move |_: MouseEvent| RunsMsg::Answer(should_continue));
+    let send_answer = |should_continue: bool| send.reform(move |_: MouseEvent| RunsMsg::ConfirmReplay(should_continue));
     html! {
         <div class="opening" role={awaits_confirmation.then_some("alert")}>
             <p>{ if awaits_confirmation { label!("page-long-replay") } else { label!("page-replaying") } }</p>

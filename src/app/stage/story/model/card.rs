@@ -10,7 +10,7 @@ use super::rules::invented_rules;
 use crate::app::common::model::next_step::NextStep;
 use crate::app::stage::chapter::model::beats::reading_buttons;
 use crate::app::stage::chapter::model::content::{BeatText, Button, ButtonStyle, Card, Choice, Verdict};
-use crate::app::stage::playback::model::player::TimeMsg;
+use crate::app::stage::playback::model::player::PlaybackMsg;
 use crate::app::stage::run::model::context::RunContext;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::lesson_player::{ChallengeMsg, LessonMsg};
@@ -119,8 +119,8 @@ impl StoryChapter<'_> {
     }
 
     fn play_pause_button(&self) -> Button {
-        let label_id = if self.run.playback.is_going() { "welcome-pause" } else { "welcome-play" };
-        button(ButtonStyle::Playback, label_id, Effect::Playback(TimeMsg::PlayPause))
+        let label_id = if self.run.playback.is_active() { "welcome-pause" } else { "welcome-play" };
+        button(ButtonStyle::Playback, label_id, Effect::Playback(PlaybackMsg::PlayPause))
     }
 
     /// The card while the opening or the answer is being told.

@@ -31,10 +31,10 @@ fn bid_offers(session: &Session, bidder: Bidder, vocabulary: Vocabulary) -> Vec<
 /// The actions on a node, each with the Fluent id of its label.
 fn node_actions(session: &Session, node: ReplicaId) -> Vec<(&'static str, ClusterAction)> {
     if session.sim().replica(node).is_none() {
-        return vec![("action-restart", ClusterAction::Start { node, is_wiped: false })];
+        return vec![("action-restart", ClusterAction::Restart { node, is_wiped: false })];
     }
     let isolate_action =
-        ("action-isolate", ClusterAction::CutOff { nodes: ReplicaSet::only(node), with_client: false });
+        ("action-isolate", ClusterAction::Partition { nodes: ReplicaSet::only(node), with_client: false });
     let basic_actions =
         [("action-crash", ClusterAction::Crash(node)), ("action-force-timeout", ClusterAction::TimeOut(node))];
     basic_actions.into_iter().chain((!is_partitioned(session)).then_some(isolate_action)).collect()
@@ -43,7 +43,7 @@ fn node_actions(session: &Session, node: ReplicaId) -> Vec<(&'static str, Cluste
 /// The allowed actions for the selection. `None` if nothing is selected, or a bidder is selected in a task without
 /// bids.
 pub fn menu(run: RunContext<'_>, session: &Session, vocabulary: Vocabulary) -> Option<Menu> {
-    let selection = run.view_state.chosen?;
+    let selection = run.view_state.selected?;
     // The menu shows this text if it has no actions.
     let mut no_actions_note = label!("story-no-actions");
     let offers = if let Selected::Client(client_number) = selection {

@@ -57,10 +57,11 @@ pub fn story_badges(session: &Session, vocabulary: Vocabulary, keeps_tally: bool
     sim.ids().map(badges_of).collect()
 }
 
-/// Writes the remaining time beside each node whose election timer (`fuse`) is drawn. It is accurate only while the run
-/// is paused.
+/// Writes the remaining time beside each node whose election timer is drawn. It is accurate only while the run is
+/// paused.
 pub fn add_remaining_times(badges: &mut [Badges], scene: &Scene, session: &Session) {
-    for (badges, timer) in badges.iter_mut().zip(&scene.nodes).filter_map(|(badges, node)| Some((badges, node.fuse?))) {
+    for (badges, timer) in badges.iter_mut().zip(&scene.nodes).filter_map(|(badges, node)| Some((badges, node.timer?)))
+    {
         // Round to the nearest tenth of a second.
         let tenths = (timer.due_us.saturating_sub(session.playhead_us()) + 50_000) / 100_000;
         let seconds = format!("{}.{}", tenths / 10, tenths % 10);

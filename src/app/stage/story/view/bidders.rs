@@ -110,7 +110,7 @@ fn answered_bids(session: &Session) -> Vec<(Bid, ReplicaId, u64)> {
 }
 
 /// The arrow of a bid, or of its acknowledgement. `says` is its visible text, and `label` is for screen readers. The
-/// user cannot select it (`name`) or tamper with it (`is_touched`), and it is never a rejection (`is_no`).
+/// user cannot select it (`name`) or tamper with it (`is_touched`), and it is never a rejection.
 fn flight(bid: Bid, node: ReplicaId, style: MessageStyle, sent_us: u64, vocabulary: Vocabulary) -> Flight {
     let mut endpoints = [(client_id(bid.bidder as u8), bidder_name(bid.bidder)), (node, node_name(node, vocabulary))];
     let text = if style == MessageStyle::Request {
@@ -126,18 +126,18 @@ fn flight(bid: Bid, node: ReplicaId, style: MessageStyle, sent_us: u64, vocabula
         from,
         to,
         number: u32::try_from(bid.value).unwrap_or(u32::MAX),
-        manner: style,
+        style: style,
         label: label!("story-message", name = text.trim(), from = sender_name, to = receiver_name),
-        says: text,
-        is_touched: false,
+        text: text,
+        is_altered: false,
         // A bid is drawn as data.
         entries: Vec::from_iter((style == MessageStyle::Request).then_some(NO_TERM)),
         term: NO_TERM,
         flight_us: (sent_us, sent_us + BID_LATENCY_US),
-        is_no: false,
+        is_rejection: false,
         lost: None,
         held: None,
-        is_quiet: false,
+        is_routine: false,
         kind: Traffic::HEARTBEATS as usize,
     }
 }

@@ -19,11 +19,11 @@ use std::rc::Rc;
 /// Early chapters disable elections with a timeout longer than this. Such a timer is not drawn.
 pub const DRAWN_TIMEOUT_MAX_US: u64 = 60_000_000;
 
-/// The simplified text of an arrow; `None` if that kind of message has not been introduced. As in [`Flight::says`], the
+/// The simplified text of an arrow; `None` if that kind of message has not been introduced. As in [`Flight::text`], the
 /// outcome of a response follows a line break.
 fn arrow_text(flight: &Flight, vocabulary: Vocabulary) -> Option<String> {
-    let (is_vote, is_rejection) = (flight.kind == Traffic::Votes as usize, flight.is_no);
-    let (required_vocabulary, text) = match flight.manner {
+    let (is_vote, is_rejection) = (flight.kind == Traffic::Votes as usize, flight.is_rejection);
+    let (required_vocabulary, text) = match flight.style {
         _ if is_rejection && is_vote => (Vocabulary::Votes, format!("\n✗ {}", label!("arrow-no-vote"))),
         _ if is_rejection => (Vocabulary::Votes, format!("\n✗ {}", label!("arrow-rejected"))),
         MessageStyle::HeartbeatResponse => return None,
@@ -51,7 +51,7 @@ fn simplify_message(flight: &Flight, vocabulary: Vocabulary) -> Option<Flight> {
     let accessible_name =
         label!("story-message", name = text.trim(), from = endpoint_name(flight.from), to = endpoint_name(flight.to));
     let term = if vocabulary >= Vocabulary::Terms { flight.term } else { NO_TERM };
-    Some(Flight { says: text, label: accessible_name, term, ..flight })
+    Some(Flight { text, label: accessible_name, term, ..flight })
 }
 
 /// Labels the entries in flight with the auction prices that they hold.
@@ -87,8 +87,8 @@ impl SceneSimplifier {
         let Scene { nodes, observers, flights, groups, links, client, .. } = scene;
         // A heartbeat is hidden if its link has a more important message.
         let is_hidden = |flight: &Flight| {
-            flight.manner == MessageStyle::Heartbeat
-                && flights.iter().any(|other| !other.is_quiet && (other.from, other.to) == (flight.from, flight.to))
+            flight.style == MessageStyle::Heartbeat
+                && flights.iter().any(|other| !other.is_routine && (other.from, other.to) == (flight.from, flight.to))
         };
         let visible_flights = flights.iter().filter(|flight| !is_hidden(flight));
         let flights =
@@ -100,23 +100,23 @@ impl SceneSimplifier {
     fn simplify_node(&self, node: &Node) -> Node {
         let vocabulary = self.vocabulary;
         // Marks the nodes involved in a safety failure. Until logs are introduced, that includes every leader.
-        let is_in_violation =
-            self.is_unsafe && (node.is_broken || vocabulary < Vocabulary::Logs && node.role == Some(RoleKind::Leader));
+        let is_in_violation = self.is_unsafe
+            && (node.is_in_violation || vocabulary < Vocabulary::Logs && node.role == Some(RoleKind::Leader));
         if vocabulary >= Vocabulary::Terms {
-            return Node { is_broken: is_in_violation, ..node.clone() };
+            return Node { is_in_violation, ..node.clone() };
         }
         let role_word = self.role_word(node);
         let name = format!("{}, {role_word}", node_name(node.id, vocabulary));
         let timer_ring = node
-            .fuse
-            .filter(|timer_ring| vocabulary >= Vocabulary::Roles || timer_ring.whole_us <= DRAWN_TIMEOUT_MAX_US);
+            .timer
+            .filter(|timer_ring| vocabulary >= Vocabulary::Roles || timer_ring.longest_us <= DRAWN_TIMEOUT_MAX_US);
         Node {
             name,
             hint: String::new(),
-            word: role_word,
-            is_broken: is_in_violation,
+            state_word: role_word,
+            is_in_violation: is_in_violation,
             term: NO_TERM,
-            fuse: timer_ring,
+            timer: timer_ring,
             ..node.clone()
         }
     }
@@ -125,13 +125,13 @@ impl SceneSimplifier {
     fn role_word(&self, node: &Node) -> &'static str {
         let is_other_node = self.viewer.is_some_and(|viewer| viewer != node.id);
         let message_id = match node.role {
-            _ if self.vocabulary >= Vocabulary::Roles => return node.word,
-            None | Some(RoleKind::Candidate) => return node.word,
+            _ if self.vocabulary >= Vocabulary::Roles => return node.state_word,
+            None | Some(RoleKind::Candidate) => return node.state_word,
             _ if self.vocabulary == Vocabulary::Server => "story-role-server",
             Some(RoleKind::Leader) => "story-role-primary",
             // In one node's view, another node has a word only while it is believed to be the primary. Otherwise its
             // role is unknown.
-            Some(_) if is_other_node && node.word.is_empty() => "story-role-server",
+            Some(_) if is_other_node && node.state_word.is_empty() => "story-role-server",
             Some(_) if is_other_node => "story-role-primary",
             Some(_) => "story-role-backup",
         };

@@ -6,7 +6,7 @@ use crate::app::stage::cluster::ui::svg::px;
 use crate::app::stage::cluster::ui::term_colours::term_class;
 use crate::app::stage::cluster::view::lines::line_width;
 use crate::app::stage::cluster::view::shapes::{shape, translation};
-use crate::app::stage::playback::model::player::TimeMsg;
+use crate::app::stage::playback::model::player::PlaybackMsg;
 use crate::app::stage::playback::model::speed::to_f64;
 use crate::app::stage::steps::view::moves::NamedMove;
 use crate::app::stage::timeline::view::leader_timeline::{Axis, LeaderPeriod, LeaderTimeline};
@@ -50,7 +50,7 @@ pub struct TimelineBarProps {
     pub playhead_ref: NodeRef,
     /// The clipping rectangle, which each animation frame extends to the playhead.
     pub past_clip_ref: NodeRef,
-    pub on_seek: Callback<TimeMsg>,
+    pub on_seek: Callback<PlaybackMsg>,
 }
 
 /// The horizontal position of a time.
@@ -96,8 +96,7 @@ impl TimelineBarProps {
     /// and a thin strip below it from then on. They are drawn twice: pale for the whole run, and solid up to the
     /// playhead.
     fn leader_bars(&self, extra_class: &'static str) -> Html {
-        // A reign is one node's period as leader, and `says` holds its label in several lengths.
-        let periods = &self.timeline.reigns;
+        let periods = &self.timeline.periods;
         let replaced_us = |index: usize| periods.get(index + 1).map_or(u64::MAX, |next| next.span_us.0);
         let draw_bar = |(index, period): (usize, &LeaderPeriod)| {
             let (elected_us, end_us) = period.span_us;
@@ -107,7 +106,7 @@ impl TimelineBarProps {
             html! {
                 <>
                     { self.rect(class, span_us, BAR_TOP, BAR_HEIGHT) }
-                    if let Some(text) = self.fitting_text(&period.says, span_us) {
+                    if let Some(text) = self.fitting_text(&period.texts, span_us) {
                         <text class={classes!("owner-name", term_class(period.term), extra_class)} x={px(x)} y={px(y)}>
                             { text.clone() }
                         </text>
@@ -127,7 +126,7 @@ impl TimelineBarProps {
     fn action_flags(&self) -> String {
         let (mut path, mut last_x) = (String::new(), f64::MIN);
         let [pole_top, pole_bottom, width, height] = [1.5, BAR_TOP, 7.0, 3.0].map(|length| px(self.scaled(length)));
-        for x in self.timeline.acts_us.iter().map(|&time_us| self.x(time_us)) {
+        for x in self.timeline.actions_us.iter().map(|&time_us| self.x(time_us)) {
             if x - last_x >= self.scaled(9.0) {
                 path += &format!("M{} {pole_bottom}V{pole_top}l{width} {height}l-{width} {height}", px(x));
                 last_x = x;
@@ -149,7 +148,7 @@ impl TimelineBarProps {
             };
             let is_clear = x - last_x >= self.scaled(9.0)
                 && !self.scale.moves.iter().any(is_on_symbol)
-                && !self.timeline.acts_us.iter().any(is_on_flag);
+                && !self.timeline.actions_us.iter().any(is_on_flag);
             last_x = if is_clear { x } else { last_x };
             is_clear
         });
@@ -168,7 +167,7 @@ impl TimelineBarProps {
                     />
                 }) }
                 <path class="action-flag" d={self.action_flags()} />
-                if let Some(time_us) = self.timeline.broken_us {
+                if let Some(time_us) = self.timeline.violation_us {
                     <path
                         class="alarm"
                         d={format!("M{} 0V{}", px(self.x(time_us)), px(self.scaled(BAR_BOTTOM + 6.0)))}
@@ -191,9 +190,9 @@ impl TimelineBarProps {
     /// The times of an imported log, and its periods without a leader.
     fn axis_labels(&self, axis: &Axis) -> Html {
         // `every_us` is the interval between ticks. If their labels would overlap, only every third is drawn.
-        let is_crowded = self.x(self.timeline.every_us) - self.x(0) < self.scaled(TICK_WIDTH);
+        let is_crowded = self.x(self.timeline.tick_interval_us) - self.x(0) < self.scaled(TICK_WIDTH);
         let tick_label = |(tick_index, text): (u64, &String)| {
-            let time_us = tick_index * self.timeline.every_us;
+            let time_us = tick_index * self.timeline.tick_interval_us;
             let anchor_class = if tick_index == 0 {
                 Some("first-tick")
             } else {
@@ -229,9 +228,9 @@ pub fn TimelineBar(props: &TimelineBarProps) -> Html {
             if event.buttons() & 1 == 1 {
                 let _ = svg.set_pointer_capture(event.pointer_id());
                 props.on_seek.emit(match target {
-                    Target::Move(named) => TimeMsg::GoToStep(named.end),
-                    Target::Position(position) => TimeMsg::GoToStep(position),
-                    Target::Time(at_us) => TimeMsg::GoTo(at_us),
+                    Target::Move(named) => PlaybackMsg::GoToStep(named.end),
+                    Target::Position(position) => PlaybackMsg::GoToStep(position),
+                    Target::Time(at_us) => PlaybackMsg::GoTo(at_us),
                 });
             }
         })
@@ -244,7 +243,7 @@ pub fn TimelineBar(props: &TimelineBarProps) -> Html {
             {
                 event.prevent_default();
                 pointed_end.set(Some(position));
-                props.on_seek.emit(TimeMsg::GoToStep(position));
+                props.on_seek.emit(PlaybackMsg::GoToStep(position));
             }
         }
     };
@@ -291,7 +290,7 @@ pub fn TimelineBar(props: &TimelineBarProps) -> Html {
                 <path class="now" ref={playhead_ref.clone()} d={playhead_path} />
                 // The playhead and the line of a violation pass behind the bars, so that they never strike out their text.
                 <g>
-                    { for timeline.reigns.iter().map(|period| props.rect(classes!("backing"), period.span_us, BAR_TOP, BAR_HEIGHT)) }
+                    { for timeline.periods.iter().map(|period| props.rect(classes!("backing"), period.span_us, BAR_TOP, BAR_HEIGHT)) }
                 </g>
                 <g aria-hidden="true">{ props.leader_bars("ahead") }</g>
                 <clipPath id="past">

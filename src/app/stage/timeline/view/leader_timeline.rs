@@ -20,7 +20,7 @@ const ROWS_MAX: usize = 3;
 pub struct LeaderPeriod {
     pub node: ReplicaId,
     /// The texts for its bar, the longest first.
-    pub says: [String; 3],
+    pub texts: [String; 3],
     pub term: u32,
     /// When it begins and ends, in global microseconds.
     pub span_us: (u64, u64),
@@ -42,19 +42,19 @@ pub struct Campaign {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct LeaderTimeline {
     /// The periods of leadership, in the order in which they began.
-    pub reigns: Vec<LeaderPeriod>,
+    pub periods: Vec<LeaderPeriod>,
     pub campaigns: Vec<Campaign>,
     /// The times of the manual actions, in global microseconds.
-    pub acts_us: Vec<u64>,
+    pub actions_us: Vec<u64>,
     /// When a safety property was first violated, in global microseconds.
-    pub broken_us: Option<u64>,
+    pub violation_us: Option<u64>,
     /// The time up to which the run has been simulated, in global microseconds.
     pub known_us: u64,
     /// The end of the timeline, in global microseconds. It grows in steps, so that the scale rarely changes under the
     /// pointer.
     pub until_us: u64,
     /// The interval between tick marks, in global microseconds.
-    pub every_us: u64,
+    pub tick_interval_us: u64,
 }
 
 impl LeaderTimeline {
@@ -72,14 +72,14 @@ impl LeaderTimeline {
                 MarkKind::Became { role: RoleKind::Leader, epoch } => {
                     let (node, row) = (mark.replica, timeline.free_row(mark.at_us));
                     let span_us = (mark.at_us, leadership_end_us(index, node));
-                    let texts = language.reign(terminology, node, epoch).map(|text| wording::plain(session, &text));
-                    timeline.reigns.push(LeaderPeriod { node, says: texts, term: epoch, span_us, row });
+                    let texts = language.period(terminology, node, epoch).map(|text| wording::plain(session, &text));
+                    timeline.periods.push(LeaderPeriod { node, texts, term: epoch, span_us, row });
                 }
                 MarkKind::Became { role: RoleKind::Candidate, epoch } => {
                     let row = timeline.free_row(mark.at_us);
                     timeline.campaigns.push(Campaign { at_us: mark.at_us, term: epoch, row });
                 }
-                MarkKind::Broken => timeline.broken_us = timeline.broken_us.or(Some(mark.at_us)),
+                MarkKind::Broken => timeline.violation_us = timeline.violation_us.or(Some(mark.at_us)),
                 MarkKind::Became { .. } | MarkKind::Stopped | MarkKind::Committed { .. } | MarkKind::Fault => {}
             }
         }
@@ -93,24 +93,24 @@ impl LeaderTimeline {
         while self.until_us < end_us {
             self.until_us = self.until_us.saturating_add(self.until_us / 4);
         }
-        self.every_us = self.until_us / TICK_INTERVALS;
+        self.tick_interval_us = self.until_us / TICK_INTERVALS;
         self
     }
 
     /// The first row that is free from a time on, or the last row if none is.
     pub(crate) fn free_row(&self, from_us: u64) -> usize {
-        let is_free = |row: &usize| self.reigns.iter().all(|period| period.row != *row || period.span_us.1 <= from_us);
+        let is_free = |row: &usize| self.periods.iter().all(|period| period.row != *row || period.span_us.1 <= from_us);
         (0..ROWS_MAX).find(is_free).unwrap_or(ROWS_MAX - 1)
     }
 
     /// Removes everything after `now_us`, which would reveal the answer of a lesson.
     #[must_use]
     pub fn until_now(mut self, now_us: u64, next_event_us: u64) -> Self {
-        self.reigns.retain(|period| period.span_us.0 <= now_us);
-        self.reigns.iter_mut().for_each(|period| period.span_us.1 = period.span_us.1.min(next_event_us));
+        self.periods.retain(|period| period.span_us.0 <= now_us);
+        self.periods.iter_mut().for_each(|period| period.span_us.1 = period.span_us.1.min(next_event_us));
         self.campaigns.retain(|campaign| campaign.at_us <= now_us);
-        self.acts_us.retain(|&at_us| at_us <= now_us);
-        self.broken_us = self.broken_us.filter(|&at_us| at_us <= now_us);
+        self.actions_us.retain(|&at_us| at_us <= now_us);
+        self.violation_us = self.violation_us.filter(|&at_us| at_us <= now_us);
         self.known_us = self.known_us.min(now_us);
         let length_min_us = self.until_us.min(LESSON_SHORTEST_US);
         // The scale must not betray the length of the run either, so it is fitted to a quarter more than has passed.
@@ -148,7 +148,7 @@ pub(super) fn scaled_timeline(session: &Session, scale: &Scale, last_position: u
             mark.at_us = scale.place(mark.step, mark.at_us);
         }
     }
-    LeaderTimeline { known_us, acts_us, ..LeaderTimeline::of_marks(session, &marks, end_us) }
+    LeaderTimeline { known_us, actions_us: acts_us, ..LeaderTimeline::of_marks(session, &marks, end_us) }
         .fitted(session.base().protocol.longest_timeout_us(), end_us)
 }
 

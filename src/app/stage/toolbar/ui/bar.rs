@@ -61,9 +61,8 @@ fn protocol_options(run: RunContext<'_>, on_protocol: &Callback<Family>) -> Vec<
 
 /// The options of the switch between the simple and the protocol view.
 fn view_options(run: RunContext<'_>, on_effect: &Callback<Effect>) -> Vec<SwitchOption> {
-    let is_protocol_view = run.view_state.is_close;
-    // `Closer` switches to the other view, in either direction.
-    let toggle_view = on_effect.reform(|()| Effect::View(ViewMsg::Closer));
+    let is_protocol_view = run.view_state.is_protocol_view;
+    let toggle_view = on_effect.reform(|()| Effect::View(ViewMsg::ToggleProtocolView));
     let simple_option = (label!("view-simple"), !is_protocol_view, toggle_view.clone());
     vec![simple_option, (label!("view-protocol"), is_protocol_view, toggle_view)]
 }

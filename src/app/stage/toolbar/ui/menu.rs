@@ -1,6 +1,6 @@
 //! A menu of actions beside the selected node, client or partition.
 //!
-//! Each [`Offer`] is one item. In the layout, `ground()` is the drawing area and `spots` are the nodes' positions.
+//! Each [`Offer`] is one item.
 
 use crate::app::stage::cluster::model::actions::Selected;
 use crate::app::stage::cluster::ui::svg::px;
@@ -23,12 +23,13 @@ const MARGIN_PX: f64 = 2.0;
 /// The top left corner of a menu of a given size. The menu is on the side of its subject that faces the middle of the
 /// view, with its first row level with the subject.
 fn top_left_corner(subject: Selected, (width, height): Point, layout: &SceneLayout) -> Point {
-    let area = layout.ground();
+    let area = layout.area();
     let middle = (area.width / 2.0, area.height / 2.0);
     let ((x, y), radius) = match subject {
-        Selected::Node(id) => {
-            layout.spots.get(id.index()).map_or((middle, 0.0), |position| (position.at, position.measures.outer))
-        }
+        Selected::Node(id) => layout
+            .positions
+            .get(id.index())
+            .map_or((middle, 0.0), |position| (position.centre, position.measures.outer_radius)),
         Selected::Client(client_number) => {
             (layout.client_position(client_number).unwrap_or(middle), layout.client_radius())
         }
@@ -45,7 +46,7 @@ pub fn action_menu(
     layout: &SceneLayout,
     on_effect: &Callback<Effect>,
 ) -> Html {
-    let rem = layout.ground().rem;
+    let rem = layout.area().rem;
     let text_width_rem =
         offers.iter().map(|offer| line_width(&offer.text)).reduce(f64::max).unwrap_or_else(|| line_width(note));
     // The text gets 2.5 rem of padding, and the menu is at least 6 rem wide.

@@ -82,7 +82,7 @@ fn other_node(
         name = label!("viewpoint-heard", node = name, message = rpc.line());
     }
     (
-        Node { word: role_word, ..blank_node(session, id, name) },
+        Node { state_word: role_word, ..blank_node(session, id, name) },
         Badges { last_heard: Some(last_heard), name: session.names().get(id.index()).cloned(), ..Badges::default() },
     )
 }
@@ -122,7 +122,7 @@ fn arrows(session: &Session, trace: &[TraceEvent], arrow_number: u32) -> Vec<Rc<
         let entry_count = if carries_entries { summary.entries } else { 0 };
         Some(Rc::new(Flight {
             label: accessible_name(session, &rpc, from, to),
-            is_quiet: false,
+            is_routine: false,
             // A summary has only the number of entries, so they take the colour of their message.
             entries: (0..entry_count).map(|_| summary.epoch).collect(),
             ..basic_flight(&rpc, (from, to), arrow_number, &summary, flight_us)
@@ -190,13 +190,13 @@ impl Picture {
         // The ids of clients are above those of nodes.
         let has_client = flights.iter().any(|flight| client_number(flight.from.max(flight.to)).is_some());
         let client = has_client.then(|| Client {
-            next: String::new(),
+            next_write: String::new(),
             name: label!("page-client"),
-            waits: false,
+            is_waiting: false,
             is_unsure: false,
         });
         let (short_notice, _) = wording::changed_rules_notice(session);
-        let scene = Scene { flights, client, altered: short_notice, ..Scene::of_nodes(nodes) };
+        let scene = Scene { flights, client, changed_rules_notice: short_notice, ..Scene::of_nodes(nodes) };
         Self { scene, badges }
     }
 }

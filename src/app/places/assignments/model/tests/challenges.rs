@@ -32,11 +32,11 @@ fn solve_first_challenge(before: &[Effect], storage: &mut Storage) -> Option<Not
     }
     let roles = page.context().challenge_attempt().unwrap().challenge.roles.clone();
     let node = |index: u8| ReplicaId(roles.get(usize::from(index)).map_or(index, |number| number - 1));
-    let restart = |index| ClusterAction::Start { node: node(index), is_wiped: false };
+    let restart = |index| ClusterAction::Restart { node: node(index), is_wiped: false };
     for act in [restart(3), restart(4), ClusterAction::TimeOut(node(3))] {
         page.handle(Effect::Act(act).into(), 0, storage);
     }
-    while page.time.is_going() {
+    while page.playback.is_active() {
         page.handle(PageMsg::Tick(250.0), 0, storage);
     }
     page.notice

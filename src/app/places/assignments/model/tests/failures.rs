@@ -31,7 +31,7 @@ fn open_challenge(storage: &mut Storage) -> Page {
 fn time_out(page: &mut Page, role: usize, storage: &mut Storage) {
     let node = ReplicaId(page.context().challenge_attempt().unwrap().challenge.roles[role - 1] - 1);
     page.handle(Effect::Act(ClusterAction::TimeOut(node)).into(), 0, storage);
-    while page.time.is_going() {
+    while page.playback.is_active() {
         page.handle(PageMsg::Tick(250.0), 0, storage);
     }
 }

@@ -148,7 +148,8 @@ fn only_the_sender_can_contest_the_latest_leader_in_the_picture() {
         while attempt.complete_answer().is_none() {
             let scene = Board::of(&attempt).picture.scene;
             let sender = scene.flights[0].from;
-            let leaders: Vec<_> = scene.nodes.iter().filter(|node| node.word == "leader").map(|node| node.id).collect();
+            let leaders: Vec<_> =
+                scene.nodes.iter().filter(|node| node.state_word == "leader").map(|node| node.id).collect();
             assert!(leaders.iter().filter(|&&id| id != sender).count() <= 1, "seed {seed}: {leaders:?}");
             past_leaders += scene.nodes.iter().filter(|node| node.name.contains("led term")).count();
             solve(&mut attempt);

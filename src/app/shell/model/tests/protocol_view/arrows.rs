@@ -31,7 +31,7 @@ fn a_mark_agrees_with_the_message_in_the_simulator() {
                 Some(_) => &[MarkKind::Yes, MarkKind::Entries],
             };
             assert!(
-                arrow.mark.kind.map_or(arrow.flight.is_quiet, |kind| allowed.contains(&kind)),
+                arrow.mark.kind.map_or(arrow.flight.is_routine, |kind| allowed.contains(&kind)),
                 "{context}: {arrow:?}"
             );
             kinds.extend(arrow.mark.kind);
@@ -88,7 +88,7 @@ fn kraft_replies_name_the_pre_vote_and_the_error() {
     let mut session = cluster(Family::KAFKA, 3);
     time_out(&mut session, 1);
     bulk(&mut session, Bulk::Deliver(Scope::All));
-    let labels: Vec<String> = scene(&session).flights.iter().map(|flight| flight.says.clone()).collect();
+    let labels: Vec<String> = scene(&session).flights.iter().map(|flight| flight.text.clone()).collect();
     for expected in ["PreVote e0\n✓ granted", "Fetch e0\n✗ NOT_LEADER_OR_FOLLOWER"] {
         assert!(labels.iter().any(|label| label == expected), "{labels:?}");
     }

@@ -34,12 +34,12 @@ fn a_link_restores_the_view_and_any_selection() {
         Selected::Link(ReplicaId(1), ReplicaId(2)),
         Selected::Client(0),
     ]) {
-        for select in [Effect::View(ViewMsg::Choose(Some(selected))), Effect::Toggle(Overlay::Details(selected))] {
+        for select in [Effect::View(ViewMsg::Select(Some(selected))), Effect::Toggle(Overlay::Details(selected))] {
             let mut visit = Visit { page: start.page.clone(), browser: Storage::default() };
             visit.send(select);
             let screen = |visit: &Visit| {
-                let (view_state, panels) = (&visit.page.look, format!("{:?}", visit.all_panels()));
-                (view_state.chosen, view_state.overlay(), panels, visit.page.source().narration())
+                let (view_state, panels) = (&visit.page.view_state, format!("{:?}", visit.all_panels()));
+                (view_state.selected, view_state.overlay(), panels, visit.page.source().narration())
             };
             let sent = screen(&visit);
             visit.send(Effect::Toggle(Overlay::Share));

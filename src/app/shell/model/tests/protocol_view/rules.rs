@@ -2,7 +2,7 @@ use crate::app::common::view::replay::Transition;
 use crate::app::panels::rules::view::applied_rules;
 use crate::app::shell::model::tests::protocol_view::runs::{cluster, deliver, random_schedules, time_out};
 use crate::app::stage::cluster::view::scene::scene;
-use crate::app::stage::playback::model::player::{PlaybackState, TimeMsg};
+use crate::app::stage::playback::model::player::{PlaybackMsg, PlaybackState};
 use crate::raft::checks::ProtocolRule;
 use crate::raft::{Family, ProtocolSettings, Traffic, Verdict};
 use crate::seeds::is_quick;
@@ -76,9 +76,9 @@ fn a_breakpoint_stops_at_the_first_event_that_applies_its_rule() {
     let (mut session, mut playback) = (cluster(Family::PAPER, 5), PlaybackState::default());
     let rule = all_rules(Family::PAPER).find(|rule| rule.id == "raft-become-leader").unwrap();
     let drawn = scene(&session);
-    playback.update(TimeMsg::UntilRule(rule), &mut session);
+    playback.update(PlaybackMsg::UntilRule(rule), &mut session);
     playback.tick(16.0, &mut session, &drawn, 0);
-    assert!(!playback.is_going() && session.leader().is_some());
+    assert!(!playback.is_active() && session.leader().is_some());
     assert_eq!(session.before().unwrap().leader(), None);
 }
 

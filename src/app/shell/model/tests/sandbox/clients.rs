@@ -22,8 +22,8 @@ impl Sandbox {
     }
 
     fn card_text(&mut self, client: u8) -> String {
-        self.visit.send(Effect::View(ViewMsg::Choose(None)));
-        self.visit.send(Effect::View(ViewMsg::Choose(Some(Selected::Client(client)))));
+        self.visit.send(Effect::View(ViewMsg::Select(None)));
+        self.visit.send(Effect::View(ViewMsg::Select(Some(Selected::Client(client)))));
         Inspection::of(self.visit.page.context(), None).unwrap().text.plain(&[])
     }
 

@@ -19,7 +19,7 @@ impl Sandbox {
     }
 
     fn compared(&self) -> &Session {
-        self.visit.page.beside.as_ref().unwrap().session()
+        self.visit.page.compared_run.as_ref().unwrap().session()
     }
 
     pub(super) fn differences(&self) -> String {
@@ -248,7 +248,7 @@ fn two_branches_agree_until_they_part_at_the_same_instant() {
     let mut sandbox = Sandbox::figure_8();
     sandbox.go_to(17);
     sandbox.click("Crash, 2");
-    sandbox.compare(ComparisonTarget::Future(0));
+    sandbox.compare(ComparisonTarget::Branch(0));
     assert_eq!(sandbox.differences(), "The branches part at “Node 2 crashed”.");
     for position in [0, 9, 17] {
         sandbox.go_to(position);

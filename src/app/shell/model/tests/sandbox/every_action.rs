@@ -32,8 +32,8 @@ fn card_actions(sandbox: &mut Sandbox, subject: Selected) -> Vec<(String, Effect
     sandbox.visit.send(Effect::Show(Overlay::None));
     let details = card.details.unwrap_or_default();
     let offers = card.primary_offer.into_iter().chain(card.actions).map(|offer| (offer.text, offer.effect));
-    let buttons = details.acts.into_iter().filter_map(|button| match button.does {
-        ButtonAction::Do(commands) => Some((button.text, Effect::perform(commands))),
+    let buttons = details.actions.into_iter().filter_map(|button| match button.action {
+        ButtonAction::Perform(commands) => Some((button.text, Effect::perform(commands))),
         _ => None,
     });
     let fields = details.numbers.into_iter().map(|purpose| {

@@ -23,7 +23,7 @@ use super::Visit;
 use super::tab::Random;
 use crate::app::shell::model::message::PageMsg;
 use crate::app::stage::cluster::model::actions::Selected;
-use crate::app::stage::playback::model::player::TimeMsg;
+use crate::app::stage::playback::model::player::PlaybackMsg;
 use crate::app::stage::run::model::branch_message::BranchMsg;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::toolbar::ToolbarMsg;
@@ -72,7 +72,7 @@ impl Sandbox {
     }
 
     fn go_to(&mut self, position: u64) {
-        self.visit.send(Effect::Playback(TimeMsg::GoToStep(position)));
+        self.visit.send(Effect::Playback(PlaybackMsg::GoToStep(position)));
     }
 
     fn session(&self) -> &Session {
@@ -103,8 +103,8 @@ impl Sandbox {
                 "Heal" => Effect::Toolbar(ToolbarMsg::Heal),
                 "Cancel" => Effect::Toolbar(ToolbarMsg::Dismiss),
                 "Undo" => Effect::Branches(BranchMsg::Undo),
-                "Step" => Effect::Playback(TimeMsg::Step { is_event: false }),
-                "Back" => Effect::Playback(TimeMsg::Back { is_event: false }),
+                "Step" => Effect::Playback(PlaybackMsg::Step { is_event: false }),
+                "Back" => Effect::Playback(PlaybackMsg::Back { is_event: false }),
                 _ if let Ok(number) = label.parse::<u8>() => Effect::Toolbar(ToolbarMsg::Pick(ReplicaId(number - 1))),
                 _ => {
                     let buttons = self.visit.page.source().toolbar_content().buttons;

@@ -58,7 +58,7 @@ fn a_note_reveals_nothing_of_the_future_until_its_result_is_played() {
     let mut recipient = sender.recipient("Predict the winner.");
     let shows_winner = |sandbox: &Sandbox| {
         let timeline = sandbox.visit.page.source().timeline().unwrap();
-        sandbox.step_names().iter().any(|name| name.contains("Node 4")) || timeline.leaders.reigns.len() > 1
+        sandbox.step_names().iter().any(|name| name.contains("Node 4")) || timeline.leaders.periods.len() > 1
     };
     assert!(shows_winner(&sender) && !shows_winner(&recipient));
     recipient.visit.send(Effect::WatchFromStart);

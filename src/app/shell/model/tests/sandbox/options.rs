@@ -17,7 +17,7 @@ impl Sandbox {
     }
 
     fn stage_notice(&self) -> String {
-        self.visit.page.scene.as_ref().unwrap().altered.clone()
+        self.visit.page.scene.as_ref().unwrap().changed_rules_notice.clone()
     }
 
     /// Blocks the links from all other nodes to one.
@@ -156,7 +156,7 @@ fn forms_with_one_change(base: &Run) -> Vec<(&'static str, Draft)> {
     let mut forms = Vec::new();
     for (index, field) in fields(form.family).enumerate() {
         let texts: Vec<String> = match field.kind {
-            Kind::Tick(..) => vec![true.to_string(), false.to_string()],
+            Kind::Checkbox(..) => vec![true.to_string(), false.to_string()],
             Kind::Choice(..) => (0..language().setting_choices(field.path).len()).map(|at| at.to_string()).collect(),
             Kind::Number(..) if field.path.ends_with("snapshot_every") => vec!["3".to_owned()],
             Kind::Number(..) | Kind::Seed => Vec::new(),

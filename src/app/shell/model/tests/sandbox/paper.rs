@@ -220,7 +220,7 @@ fn spare_nodes_start_outside_the_configuration_and_join_by_joint_consensus() {
         sandbox.visit.send(Effect::Toolbar(ToolbarMsg::AddSpareNode));
     }
     assert_eq!((sandbox.sim().replicas(), sandbox.sim().voters().all().len()), (7, 5));
-    assert_eq!(sandbox.visit.page.look.overlay(), Overlay::Membership);
+    assert_eq!(sandbox.visit.page.view_state.overlay(), Overlay::Membership);
 
     let who = [0, 5, 6].map(ReplicaId).into_iter().collect();
     sandbox.perform(Command::ChangeMembers { replica: ReplicaId(0), how: MemberChange::Replace, who });
@@ -239,7 +239,7 @@ fn the_picture_and_the_table_have_the_same_word_for_a_node_without_a_vote() {
         sandbox.perform(Command::ChangeMembers { replica: ReplicaId(0), how, who: [id].into_iter().collect() });
         sandbox.click("Deliver all");
         let nodes = &sandbox.visit.page.scene.as_ref().unwrap().nodes;
-        assert_eq!(nodes.iter().find(|node| node.id == id).unwrap().word, word);
+        assert_eq!(nodes.iter().find(|node| node.id == id).unwrap().state_word, word);
         let table = node_table(sandbox.session(), &TableOptions { width_rem: 60.0, ..TableOptions::default() });
         assert_eq!(table.rows[id.index()].leading_values[0].value, word);
     }

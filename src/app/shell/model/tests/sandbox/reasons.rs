@@ -212,7 +212,7 @@ fn advice_for_a_stuck_run_stays_in_both_views_and_out_of_the_headline() {
         assert_eq!(sandbox.advice(), "Restart one of nodes 2, 3 and 4.");
         sandbox.click("Restart, 2, Restart, 3, Restart, 4");
         assert_eq!(sandbox.advice(), "");
-        sandbox.visit.send(Effect::View(ViewMsg::Closer));
+        sandbox.visit.send(Effect::View(ViewMsg::ToggleProtocolView));
     }
 }
 

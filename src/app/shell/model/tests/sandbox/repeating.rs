@@ -61,11 +61,11 @@ fn press_at_random(sandbox: &mut Sandbox, random: &mut Random, presses: &mut Vec
         let start = sandbox.session().position();
         let mut labels = labels.to_owned();
         if labels == "Play" {
-            sandbox.visit.send(Effect::Playback(TimeMsg::PlayPause));
+            sandbox.visit.send(Effect::Playback(PlaybackMsg::PlayPause));
             for _ in 0..random.pick(&[3, 30]) {
                 sandbox.visit.send(PageMsg::Tick(250.0));
             }
-            sandbox.visit.page.time.stop();
+            sandbox.visit.page.playback.stop();
         } else {
             sandbox.click(&format!("{labels}, Cancel"));
         }

@@ -108,7 +108,7 @@ fn the_latest_request_is_the_headline_and_the_card_of_its_node_has_the_others() 
     let mut sandbox = Sandbox::committed(Family::PAPER);
     sandbox.click("Partition, 1, 2, Split, Read, Write, Deliver all, Crash, 2");
     assert_eq!(sandbox.headline(), "x = 2 has reached 2 nodes.");
-    sandbox.visit.send(Effect::View(ViewMsg::Choose(Some(Selected::Node(LEADER)))));
+    sandbox.visit.send(Effect::View(ViewMsg::Select(Some(Selected::Node(LEADER)))));
     let card = Inspection::of(sandbox.visit.page.context(), None).unwrap().text.plain(&[]);
     assert!(card.ends_with("x = 2 has reached 2 nodes. The read waits."), "{card}");
 }
@@ -120,7 +120,7 @@ fn a_periodic_clients_requests_stay_out_of_the_headline() {
     sandbox.perform(Command::SetRate { client: 0, every_us: 100_000 });
     let mut open_count = 0;
     for _ in 0..60 {
-        sandbox.visit.send(Effect::Playback(TimeMsg::Step { is_event: true }));
+        sandbox.visit.send(Effect::Playback(PlaybackMsg::Step { is_event: true }));
         sandbox.watch();
         open_count += crate::requests::open_requests(sandbox.sim()).len();
         assert_eq!(sandbox.headline(), "Node 1 is the leader in term 1.");

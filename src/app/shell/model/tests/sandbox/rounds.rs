@@ -106,7 +106,7 @@ fn a_lagging_candidates_defeat_names_the_logs_even_if_other_voters_are_down() {
 
 #[test]
 fn a_host_sees_and_pauses_whatever_moves_the_run() {
-    for effect in [DELIVER_ALL, Effect::Playback(TimeMsg::PlayTo(50)), Effect::Playback(TimeMsg::PlayPause)] {
+    for effect in [DELIVER_ALL, Effect::Playback(PlaybackMsg::PlayTo(50)), Effect::Playback(PlaybackMsg::PlayPause)] {
         let mut sandbox = Sandbox::new(Family::PAPER);
         sandbox.click("Force timeout, 1");
         sandbox.visit.send(effect.clone());

@@ -46,7 +46,7 @@ fn the_opening_records_are_shown_on_request_and_in_the_protocol_view() {
     assert_eq!(sandbox.first_row(space), whole_log);
     sandbox.visit.send(Effect::Protocol(ProtocolMsg::FirstEntry(None)));
     assert_eq!(sandbox.first_row(space), "…, x=1");
-    sandbox.visit.page.look.is_close = true;
+    sandbox.visit.page.view_state.is_protocol_view = true;
     assert_eq!(sandbox.first_row(space), whole_log);
 }
 
@@ -55,7 +55,7 @@ fn opening_records_that_conflict_are_not_folded() {
     let mut sandbox = Sandbox::new(Family::KAFKA);
     sandbox.click("Force timeout, 1");
     while sandbox.log_length(1) == 0 {
-        sandbox.visit.send(Effect::Playback(TimeMsg::Step { is_event: true }));
+        sandbox.visit.send(Effect::Playback(PlaybackMsg::Step { is_event: true }));
     }
     sandbox.click("Partition, 1, Split");
     while sandbox.log_length(2) == 0 {

@@ -8,8 +8,8 @@ fn every_leader_of_figure_8_has_a_bar() {
     let timeline = Sandbox::figure_8().visit.page.source().timeline().unwrap();
     assert_eq!(timeline.scale.moves.len(), 27);
     let leaders = &timeline.leaders;
-    assert_eq!(leaders.reigns.iter().map(|period| period.term).collect::<Vec<_>>(), [1, 2, 3, 4]);
-    for period in &leaders.reigns {
+    assert_eq!(leaders.periods.iter().map(|period| period.term).collect::<Vec<_>>(), [1, 2, 3, 4]);
+    for period in &leaders.periods {
         let (start, end) = period.span_us;
         assert!(end - start > leaders.until_us / 60, "{period:?}");
     }

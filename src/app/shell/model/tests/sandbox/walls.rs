@@ -35,7 +35,7 @@ fn healing_clears_the_crosses_for_good() {
 
 #[test]
 fn a_programs_partition_lets_earlier_messages_through_and_the_page_says_so() {
-    let isolate = ClusterAction::CutOff { nodes: ReplicaSet::only(ReplicaId(0)), with_client: false };
+    let isolate = ClusterAction::Partition { nodes: ReplicaSet::only(ReplicaId(0)), with_client: false };
     let mut sandbox = Sandbox::elected(Family::PAPER);
     sandbox.click("Write");
     sandbox.visit.send(Effect::ActExactly(isolate));

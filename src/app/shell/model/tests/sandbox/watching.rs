@@ -11,7 +11,7 @@ use crate::seeds::seeds;
 use std::collections::{BTreeMap, BTreeSet};
 
 const FRAME_MS: u32 = 100;
-const PLAY_PAUSE: Effect = Effect::Playback(TimeMsg::PlayPause);
+const PLAY_PAUSE: Effect = Effect::Playback(PlaybackMsg::PlayPause);
 
 /// Plays on, and returns how long each position was on screen.
 fn shown_ms(sandbox: &mut Sandbox, end: u64) -> BTreeMap<u64, u32> {
@@ -37,7 +37,7 @@ fn playback_shows_the_pictures_that_the_author_saw_and_rests_at_faults_and_write
         seen.insert(author.session().position());
     }
     let end = seen.pop_last().unwrap();
-    for effect in [Effect::WatchFromStart, PLAY_PAUSE, Effect::Playback(TimeMsg::PlayTo(end))] {
+    for effect in [Effect::WatchFromStart, PLAY_PAUSE, Effect::Playback(PlaybackMsg::PlayTo(end))] {
         let mut recipient = Sandbox::linked(&author.session().run());
         recipient.go_to(0);
         recipient.visit.send(effect.clone());
@@ -68,7 +68,7 @@ fn watching_stops_at_the_shared_moment_even_after_a_pause() {
 
     recipient.visit.send(Effect::WatchFromStart);
     recipient.click("Crash, 2");
-    assert!(!recipient.visit.page.context().can_watch() && recipient.visit.page.time.watched_moment().is_none());
+    assert!(!recipient.visit.page.context().can_watch() && recipient.visit.page.playback.watched_moment().is_none());
 }
 
 #[test]
@@ -102,9 +102,9 @@ fn watching_the_past_of_a_question_shows_no_answer() {
 #[test]
 fn a_shared_election_is_watched_on_its_own_screen() {
     let mut author = BrowserTab::open("?election");
-    author.send(Effect::View(ViewMsg::Choose(Some(Selected::Node(ReplicaId(1))))));
+    author.send(Effect::View(ViewMsg::Select(Some(Selected::Node(ReplicaId(1))))));
     for _ in 0..4 {
-        author.send(Effect::Playback(TimeMsg::Step { is_event: true }));
+        author.send(Effect::Playback(PlaybackMsg::Step { is_event: true }));
     }
     assert!(!author.page().context().can_watch());
     let mut recipient = BrowserTab::open(&author.shared());
@@ -140,7 +140,7 @@ fn a_walkthrough_and_an_answer_play_wave_by_wave() {
     author.visit.send(Effect::PlayWalkthrough(Box::new(walkthrough)));
     author.watch();
     author.visit.send(Effect::Lesson(LessonMsg::Next));
-    assert!(author.visit.page.source().timeline().unwrap().leaders.reigns.is_empty());
+    assert!(author.visit.page.source().timeline().unwrap().leaders.periods.is_empty());
     for viewer in [&mut student, &mut author] {
         // The timeout is followed by four waves of four messages.
         assert_eq!(Vec::from_iter(shown_ms(viewer, 18).into_keys()), [1, 5, 9, 13, 17]);

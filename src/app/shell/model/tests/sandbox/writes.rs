@@ -48,8 +48,8 @@ fn a_retry_is_called_one_on_its_arrow_at_the_client_and_in_the_steps() {
     sandbox.use_card(Selected::Client(0), "Write with retries");
     sandbox.click("Step, Drop all, Crash, 1, Force timeout, 2, Deliver all");
     let has_retry_arrow = (0..200).any(|_| {
-        sandbox.visit.send(Effect::Playback(TimeMsg::Step { is_event: true }));
-        sandbox.visit.page.scene.as_ref().unwrap().flights.iter().any(|flight| flight.says == "x = 1 (retry)")
+        sandbox.visit.send(Effect::Playback(PlaybackMsg::Step { is_event: true }));
+        sandbox.visit.page.scene.as_ref().unwrap().flights.iter().any(|flight| flight.text == "x = 1 (retry)")
     });
     assert!(has_retry_arrow);
     assert_eq!(sandbox.receipt(), "x = 1: retrying");
@@ -64,7 +64,7 @@ fn the_skip_to_a_commit_is_offered_while_a_write_waits() {
         let mut sandbox = Sandbox::elected(family);
         sandbox.click("Write");
         assert!(has_waiting_write(sandbox.session()));
-        sandbox.visit.send(Effect::Playback(TimeMsg::Until(Condition::Next(Jump::Commit))));
+        sandbox.visit.send(Effect::Playback(PlaybackMsg::Until(Condition::Next(Jump::Commit))));
         sandbox.watch();
         assert_eq!(sandbox.receipt(), "x = 1: saved");
         assert!(!has_waiting_write(sandbox.session()));

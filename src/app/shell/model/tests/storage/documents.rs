@@ -8,7 +8,7 @@ use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::model::shortcuts::{Shortcut, shortcut};
 use crate::app::shell::model::tests::Visit;
 use crate::app::stage::cluster::model::actions::ClusterAction;
-use crate::app::stage::playback::model::player::TimeMsg;
+use crate::app::stage::playback::model::player::PlaybackMsg;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::view_state::Overlay;
 use crate::lesson::walkthrough::{NOTE_MAX, STEPS_MAX};
@@ -27,12 +27,12 @@ fn a_reader_sees_the_exact_moments_of_all_branches() {
     let (mut author, mut moments) = (Visit::with(&Origin::default()), Vec::new());
     for index in 0..6 {
         match index {
-            1 => _ = author.send(Effect::Playback(TimeMsg::Task)),
+            1 => _ = author.send(Effect::Playback(PlaybackMsg::Task)),
             3 => {
                 author.send(PageMsg::Walkthrough(AuthorMsg::Select(0)));
                 author.toggle(2);
             }
-            5 => _ = author.send(Effect::Playback(TimeMsg::GoTo(900_000))),
+            5 => _ = author.send(Effect::Playback(PlaybackMsg::GoTo(900_000))),
             _ => author.step(7),
         }
         author.add_step(&format!("note {index}"));
@@ -76,7 +76,7 @@ fn exceeding_a_limit_keeps_the_draft() {
 
     let mut other = Visit::with(&Origin::default());
     other.paste(&draft.to_file());
-    assert_eq!((other.page.look.overlay(), other.page.author.draft), (Overlay::Walkthrough, draft));
+    assert_eq!((other.page.view_state.overlay(), other.page.author.draft), (Overlay::Walkthrough, draft));
 }
 
 #[test]

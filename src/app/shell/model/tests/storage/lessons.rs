@@ -54,7 +54,7 @@ fn an_attempt_at_a_task_survives_a_reload() {
     tab.reload();
     assert!(tab.course().has_task());
     assert_eq!(tab.branches(), attempt);
-    tab.page.time.play();
+    tab.page.playback.play();
     tab.settle();
     tab.reload();
     assert_eq!(tab.course().stage(), Stage::Shown(StudentResponse::Did));
@@ -99,8 +99,8 @@ fn next_during_playback_stops_at_the_question() {
     let mut tab = lesson(&Origin::default(), "write-done", 0);
     let mut questions = 0;
     while !tab.course().is_over() {
-        let is_reading = tab.page.school.unfinished_passage().is_some();
-        questions += usize::from(tab.course().is_open() && !is_reading && !tab.page.time.is_going());
+        let is_reading = tab.page.lesson_player.unfinished_passage().is_some();
+        questions += usize::from(tab.course().is_open() && !is_reading && !tab.page.playback.is_active());
         tab.send(Effect::Lesson(LessonMsg::Next));
     }
     assert_eq!(questions, tab.course().all_questions().count());
@@ -121,7 +121,7 @@ fn a_reload_says_that_the_log_must_be_opened_again() {
     let mut tab = Visit::with(&Origin::default());
     tab.paste(EXAMPLE);
     tab.paste("word");
-    assert!(tab.page.traced.is_some());
+    assert!(tab.page.imported_logs.is_some());
     tab.reload();
     assert_eq!(tab.page.notice, Some(Notice::Failed(Failure::LogNotKept)));
     tab.reload();

@@ -1,6 +1,6 @@
 //! Data stored by other versions.
 
-use crate::app::common::model::preferences::{ChoicesMsg, SystemOverride};
+use crate::app::common::model::preferences::{PreferencesMsg, SystemOverride};
 use crate::app::common::model::test_storage::Origin;
 use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::model::tests::Visit;
@@ -27,7 +27,7 @@ fn version_1_0_runs_open_unchanged_and_can_be_deleted() {
     let origin = release_storage();
     let links = format!("{}\n{}", origin.borrow()["run.1"], origin.borrow()["earlier.1"]);
     let mut tab = Visit::with(&origin);
-    assert_eq!(tab.page.choices.is_dark, SystemOverride::Yes);
+    assert_eq!(tab.page.preferences.is_dark, SystemOverride::Yes);
     assert_eq!(Some(&*tab.session().run().to_link()), links.lines().next());
     tab.start_run("new");
     let old = tab.saved().split_off(1);
@@ -74,12 +74,18 @@ fn unreadable_entries_are_kept_and_can_be_downloaded() {
 #[test]
 fn preview_preferences_apply_until_they_are_changed() {
     let mut tab = Visit::with(&storage(&[("page.0", "2 1 0 3 1 16")]));
-    let choices = tab.page.choices;
-    assert_eq!((choices.is_dark, choices.is_still, choices.is_close), (SystemOverride::Yes, SystemOverride::No, true));
-    assert!(tab.page.look.hidden.has(4) && !tab.page.look.hidden.has(0));
-    tab.send(PageMsg::Choices(ChoicesMsg::NextTheme));
+    let choices = tab.page.preferences;
+    assert_eq!(
+        (choices.is_dark, choices.reduces_motion, choices.is_protocol_view),
+        (SystemOverride::Yes, SystemOverride::No, true)
+    );
+    assert!(tab.page.view_state.hidden_traffic.has(4) && !tab.page.view_state.hidden_traffic.has(0));
+    tab.send(PageMsg::Preferences(PreferencesMsg::NextTheme));
     tab.reload();
-    assert_eq!((tab.page.choices.is_dark, tab.page.choices.is_still), (SystemOverride::No, SystemOverride::No));
+    assert_eq!(
+        (tab.page.preferences.is_dark, tab.page.preferences.reduces_motion),
+        (SystemOverride::No, SystemOverride::No)
+    );
 }
 
 #[test]

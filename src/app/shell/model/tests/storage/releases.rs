@@ -176,7 +176,7 @@ fn the_deleted_walkthrough_can_be_restored() {
 fn progress_and_preferences_open_without_loss() {
     for version in VERSIONS {
         let mut tab = upgraded_tab(version);
-        assert_eq!((tab.page.choices.is_dark, tab.page.choices.is_close), (SystemOverride::Yes, false));
+        assert_eq!((tab.page.preferences.is_dark, tab.page.preferences.is_protocol_view), (SystemOverride::Yes, false));
         assert_eq!(finished_lessons(&tab.browser), ["how-many-may-fail"]);
         assert_eq!(
             [Kind::Vote, Kind::Commit].map(|kind| Progress::default().totals(kind, &tab.browser)),

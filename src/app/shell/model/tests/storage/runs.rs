@@ -5,7 +5,7 @@ use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::model::tests::Visit;
 use crate::app::shell::model::tests::storage::migration::release_storage;
 use crate::app::shell::model::tests::visit::Branches;
-use crate::app::stage::playback::model::player::TimeMsg;
+use crate::app::stage::playback::model::player::PlaybackMsg;
 use crate::app::stage::run::model::branch_message::BranchMsg;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::saved_runs::model::current::RunsMsg;
@@ -22,7 +22,7 @@ fn branch_off(tab: &mut Visit) {
     tab.toggle(1);
     tab.toggle(2);
     tab.step(20);
-    tab.send(Effect::Playback(TimeMsg::GoToStep(3)));
+    tab.send(Effect::Playback(PlaybackMsg::GoToStep(3)));
     tab.toggle(3);
 }
 
@@ -76,7 +76,7 @@ fn branches_survive_a_reload() {
     let before = tab.branches();
     tab.reload();
     assert_eq!(tab.branches(), before);
-    tab.send(Effect::Playback(TimeMsg::GoToStep(1)));
+    tab.send(Effect::Playback(PlaybackMsg::GoToStep(1)));
     tab.toggle(0);
     assert_eq!(tab.session().branch(), 2);
 }
@@ -165,7 +165,7 @@ proptest! {
                 1 => tab.open_saved(model.keys().nth(turn % model.len()).unwrap()),
                 2 => tab.reload(),
                 3 => _ = tab.send(Effect::Runs(RunsMsg::Back)),
-                4 => _ = tab.send(Effect::Playback(TimeMsg::GoToStep(number.into()))),
+                4 => _ = tab.send(Effect::Playback(PlaybackMsg::GoToStep(number.into()))),
                 5 => _ = tab.send(Effect::Branches(BranchMsg::Switch(number.into()))),
                 _ => {
                     let stored = origin.borrow().clone();

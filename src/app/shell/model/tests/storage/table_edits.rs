@@ -184,10 +184,10 @@ fn a_received_table_survives_escape_and_a_reload() {
 
     tab.write_cell(0, Column::Log, "1 1 9");
     tab.reload();
-    assert_eq!((tab.page.look.overlay(), tab.column(Column::Log)[0]), (Overlay::STATE_EDITOR, "1 1 9"));
+    assert_eq!((tab.page.view_state.overlay(), tab.column(Column::Log)[0]), (Overlay::STATE_EDITOR, "1 1 9"));
     tab.escape();
     tab.reload();
-    assert_eq!(tab.page.look.overlay(), Overlay::None);
+    assert_eq!(tab.page.view_state.overlay(), Overlay::None);
     tab.show(Overlay::STATE_EDITOR);
     assert_eq!(tab.column(Column::Log)[0], "1 1 9");
     tab.undo();

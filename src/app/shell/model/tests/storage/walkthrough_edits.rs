@@ -199,7 +199,7 @@ fn an_edited_copy_returns_after_a_reload() {
     let moment = tab.session().digests();
     tab.reload();
     assert!(has_shown_document(&tab.browser));
-    assert_eq!((tab.page.look.overlay(), tab.page.walkthrough()), (Overlay::Walkthrough, None));
+    assert_eq!((tab.page.view_state.overlay(), tab.page.walkthrough()), (Overlay::Walkthrough, None));
     assert_eq!(tab.session().digests(), moment);
     tab.escape();
     tab.author(AuthorMsg::Open);
@@ -238,7 +238,7 @@ fn share_defaults_to_the_displayed_content() {
     let mut tab = draft(&["secret"]);
     tab.browser.lesson = Some(("two-leaders".into(), LessonStart::default()));
     tab.reload();
-    assert_eq!((tab.course().name(), tab.page.look.overlay()), ("two-leaders", Overlay::None));
+    assert_eq!((tab.course().name(), tab.page.view_state.overlay()), ("two-leaders", Overlay::None));
     assert_eq!(shared(&mut tab), (None, None));
 
     tab.author(AuthorMsg::Open);

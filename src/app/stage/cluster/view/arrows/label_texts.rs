@@ -1,4 +1,4 @@
-//! The words of a message's label. They come from [`Flight::says`], which has the RPC and its term, such as
+//! The words of a message's label. They come from [`Flight::text`], which has the RPC and its term, such as
 //! `RequestVote t2`. A response has a second line with a check mark or a cross, and its outcome.
 
 use crate::app::stage::cluster::view::lines::wrap;
@@ -33,7 +33,7 @@ impl LabelText {
         {
             return Self { wall: Some(wall), ..Self::default() };
         }
-        let (title, outcome) = flight.says.split_once('\n').unwrap_or((&flight.says, ""));
+        let (title, outcome) = flight.text.split_once('\n').unwrap_or((&flight.text, ""));
         // The mark already shows the entries, which are in brackets, and the sign of the outcome.
         let [title, outcome] = [title, outcome].map(|text| text.split(" [").next().unwrap_or_default());
         let is_term = |word: &str| word.strip_prefix(['t', 'e']).is_some_and(|number| number.parse::<u32>().is_ok());
@@ -43,7 +43,7 @@ impl LabelText {
             (Some((_sign, outcome)), _) => outcome.to_owned(),
             _ if name == title => String::new(),
             (_, Some(node)) => format!("{} {}", node.term_word, flight.term),
-            _ if flight.manner == MessageStyle::Heartbeat => label!("arrow-heartbeat"),
+            _ if flight.style == MessageStyle::Heartbeat => label!("arrow-heartbeat"),
             _ => String::new(),
         };
         // A response to a client belongs to no RPC.
@@ -55,7 +55,7 @@ impl LabelText {
     /// The words of a message that a lesson names. They say whether it is a response, and leave its term to the script.
     pub fn for_lesson(flight: &Flight, scene: &Scene) -> Self {
         let text = Self::new(flight, scene);
-        match flight.manner {
+        match flight.style {
             MessageStyle::Heartbeat => Self { name: label!("arrow-heartbeat"), detail: String::new(), ..text },
             MessageStyle::Request => Self { detail: String::new(), ..text },
             _ if text.name.is_empty() => text,

@@ -91,7 +91,7 @@ impl Labeller<'_> {
         if area.moved_inside(self.layout.picture_size) != area {
             return Hidden::Itself;
         }
-        if self.layout.spots.iter().any(|node| area.distance(node.at) < node.measures.ring) {
+        if self.layout.positions.iter().any(|node| area.distance(node.centre) < node.measures.timer_radius) {
             return Hidden::Node;
         }
         if !self.layout.is_between_nodes(area) || self.taken_areas.iter().any(|taken| taken.overlaps(&area)) {
@@ -127,7 +127,7 @@ impl Labeller<'_> {
     /// Gives the words to one of the arrows with these indices, if they hide no more than `tolerated` there. `forms`
     /// has the lines of each way to write them, the best first.
     fn attach(&mut self, forms: &[Vec<String>], indices: &[usize], tolerated: Hidden) {
-        let rem = self.layout.ground().rem;
+        let rem = self.layout.area().rem;
         let font_size = (0.3 * self.layout.radius).clamp(TEXT_REM * rem, rem);
         let mut choices = Vec::new();
         for (form_index, lines) in forms.iter().enumerate() {
@@ -188,7 +188,7 @@ pub(super) fn add_labels(arrows: &mut [Arrow], scene: &Scene, layout: &SceneLayo
     messages.sort_by_cached_key(|(_, flight, _)| {
         let order = attention.latest_messages.iter().rev().position(|&id| id == flight.id());
         // Every Fetch response without records is quiet, but a rejection is not routine.
-        let is_routine = flight.is_quiet && !flight.is_no;
+        let is_routine = flight.is_routine && !flight.is_rejection;
         std::cmp::Reverse((flight.held.is_none(), !is_routine, flight.flight_us.0, order))
     });
     let Some(&(current_index, ..)) = messages.first() else { return };
@@ -200,7 +200,7 @@ pub(super) fn add_labels(arrows: &mut [Arrow], scene: &Scene, layout: &SceneLayo
             || text.wall.is_some()
             || attention.labels_clients && client_number(flight.from).or_else(|| client_number(flight.to)).is_some();
         // A Fetch response already reads "4 records". With "Fetch" beside that, it would look like the request.
-        let shows_records = flight.manner == MessageStyle::Response && !labeller.arrows[*index].mark.text.is_empty();
+        let shows_records = flight.style == MessageStyle::Response && !labeller.arrows[*index].mark.text.is_empty();
         let is_wanted = is_needed || *index == current_index && !shows_records;
         if is_chosen(flight) {
             labeller.attach(&text.long_and_short(), &[*index], Hidden::Itself);

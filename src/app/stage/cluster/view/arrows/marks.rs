@@ -22,26 +22,26 @@ const NUDGES: [f64; 13] = [0.0, 0.6, -0.6, 1.2, -1.2, 1.8, -1.8, 2.5, -2.5, 3.3,
 const TOLERATED_OVERLAP: f64 = 12.0;
 
 fn mark_kind(Arrow { flight, emphasis, .. }: &Arrow, is_electing: bool) -> Option<MarkKind> {
-    Some(match flight.manner {
+    Some(match flight.style {
         _ if flight.lost.is_some() => MarkKind::Lost,
         _ if *emphasis == Emphasis::Faded => return None,
         _ if !flight.entries.is_empty() || flight.carries_snapshot() => MarkKind::Entries,
         // KRaft's nodes keep fetching during an election, and those messages must not look like votes.
-        _ if is_electing && flight.is_quiet && *emphasis == Emphasis::Normal => return None,
+        _ if is_electing && flight.is_routine && *emphasis == Emphasis::Normal => return None,
         MessageStyle::Heartbeat => MarkKind::Heartbeat,
         MessageStyle::Request => MarkKind::Request,
         // A client may be told that the outcome is unknown, and an imported log may not record it.
-        _ if flight.says.contains("\n✗") => MarkKind::No,
-        _ if flight.says.contains("\n✓") => MarkKind::Yes,
+        _ if flight.text.contains("\n✗") => MarkKind::No,
+        _ if flight.text.contains("\n✓") => MarkKind::Yes,
         _ => return None,
     })
 }
 
 /// The mark directly behind the arrowhead.
 fn mark(arrow: &Arrow, kind: Option<MarkKind>, text: &str, layout: &SceneLayout) -> Mark {
-    let is_routine = arrow.flight.is_quiet && arrow.flight.lost.is_none() && arrow.emphasis != Emphasis::Named;
+    let is_routine = arrow.flight.is_routine && arrow.flight.lost.is_none() && arrow.emphasis != Emphasis::Named;
     let radius = layout.mark_radius() * if is_routine { ROUTINE_SCALE } else { 1.0 };
-    let (font_size, (x, y)) = (TEXT_REM * layout.ground().rem, arrow.route.direction(0.5));
+    let (font_size, (x, y)) = (TEXT_REM * layout.area().rem, arrow.route.direction(0.5));
     let (half_size, half_length) = if text.is_empty() {
         ((radius, radius), radius)
     } else {
@@ -140,7 +140,8 @@ pub(super) fn add_marks(
         let hidden_area = hidden_text(area)
             + others.filter(|other| other.weight > 0.0).map(|other| overlap(area, &other.mark)).sum::<f64>();
         if round == 2
-            && (hidden_area > TOLERATED_OVERLAP || layout.spots.iter().any(|node| area.distance(node.at) < node.radius))
+            && (hidden_area > TOLERATED_OVERLAP
+                || layout.positions.iter().any(|node| area.distance(node.centre) < node.radius))
         {
             arrow.mark = mark(arrow, arrow.mark.kind, "", layout);
         }

@@ -88,7 +88,7 @@ impl Arrows {
         for (link, mut flights) in flights_by_link {
             // If the lanes run out, faded and lost messages are omitted first, and then routine ones such as heartbeats.
             flights.sort_by_key(|flight| {
-                (details.attention.emphasis(flight) == Emphasis::Faded, flight.lost.is_some(), flight.is_quiet)
+                (details.attention.emphasis(flight) == Emphasis::Faded, flight.lost.is_some(), flight.is_routine)
             });
             let ranked_flights = (0..LANES).zip(flights);
             drawn_flights

@@ -77,7 +77,7 @@ impl Route {
         // opposite arrows pass each other without touching.
         let lane_spacing = (radius * 0.22).clamp(8.0, 12.0);
         let first_offset =
-            if layout.spots.len() <= SPARSE_NODES_MAX { layout.mark_radius() + 0.5 } else { 0.55 * lane_spacing };
+            if layout.positions.len() <= SPARSE_NODES_MAX { layout.mark_radius() + 0.5 } else { 0.55 * lane_spacing };
         let offset = first_offset + lane_spacing * f64::from(lane);
         let length = (receiver_centre.0 - sender_centre.0).hypot(receiver_centre.1 - sender_centre.1).max(1.0);
         let (direction_x, direction_y) =
@@ -87,7 +87,7 @@ impl Route {
         let margins = |id: ReplicaId, direction: Point| match client_number(id) {
             // A client inside the ring has its name below it.
             Some(_) if layout.client.is_some() && direction.1 > 0.3 => {
-                (layout.client_radius(), layout.client_radius() + layout.ground().rem)
+                (layout.client_radius(), layout.client_radius() + layout.area().rem)
             }
             Some(_) => (layout.client_radius(), layout.client_radius() + 5.0),
             None => {
@@ -131,10 +131,12 @@ impl Route {
             to: point_at(end_distance, end_offset),
         };
         let is_clear = |route: &Self| {
-            let mut other_nodes =
-                layout.spots.iter().filter(|position| position.at != sender_centre && position.at != receiver_centre);
-            layout.spots.len() > CLEAR_LINKS_NODES_MAX
-                || other_nodes.all(|position| route.distance(position.at) >= clearance(radius))
+            let mut other_nodes = layout
+                .positions
+                .iter()
+                .filter(|position| position.centre != sender_centre && position.centre != receiver_centre);
+            layout.positions.len() > CLEAR_LINKS_NODES_MAX
+                || other_nodes.all(|position| route.distance(position.centre) >= clearance(radius))
         };
         // Take the first shape that avoids the other nodes: bent outwards, straight, or swerving to the far side of the
         // opposite direction's lanes. If none does, use the line between the centres.

@@ -108,11 +108,11 @@ impl RunControl<'_> {
         if let Some(session) = self.runs.session() {
             self.playback.pause_after_action(session);
         }
-        // An attempt is stored with its task. Otherwise `acted` saves the run as the user's own, which may fail.
+        // An attempt is stored with its task. Otherwise `save_edit` saves the run as the user's own, which may fail.
         if has_task {
             self.runs.mark_attempt();
             self.save_run(environment);
-        } else if !self.runs.acted(environment) {
+        } else if !self.runs.save_edit(environment) {
             *self.notice = Some(Notice::NotKept);
         }
     }

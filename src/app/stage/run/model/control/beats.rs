@@ -144,7 +144,7 @@ impl RunControl<'_> {
         self.view_state.close();
         self.lesson_player.pacing = Pacing::Playing;
         match self.lesson_player.unfinished_passage() {
-            _ if self.playback.is_going() => {}
+            _ if self.playback.is_active() => {}
             Some(passage) if self.context().reached_beat().is_none() => self.play_beat(passage.index),
             _ => self.go_to_next_beat(),
         }
@@ -156,7 +156,7 @@ impl RunControl<'_> {
             return;
         }
         self.lesson_player.pacing = Pacing::PlayingToFigure;
-        if !self.playback.is_going() && self.lesson_player.unfinished_passage().is_some() {
+        if !self.playback.is_active() && self.lesson_player.unfinished_passage().is_some() {
             self.rest_at_beat();
         }
     }

@@ -3,7 +3,7 @@
 
 use super::RunControl;
 use crate::app::common::model::environment::PageEnvironment;
-use crate::app::stage::playback::model::player::TimeMsg;
+use crate::app::stage::playback::model::player::PlaybackMsg;
 use crate::app::stage::run::model::branch_message::BranchMsg;
 use crate::app::stage::run::model::comparison::ComparedRun;
 use crate::session::Session;
@@ -54,7 +54,7 @@ impl RunControl<'_> {
             compared_run.renew(session);
         }
         // Pause briefly, so that the user sees the result before playback continues.
-        self.playback.look_first();
+        self.playback.pause_to_look();
         self.save_run(environment);
     }
 
@@ -76,12 +76,12 @@ impl RunControl<'_> {
             *self.notice = Some(Notice::Cannot(error));
             return;
         }
-        self.playback.update(TimeMsg::PlayTo(end_position), session);
+        self.playback.update(PlaybackMsg::PlayTo(end_position), session);
         self.view_state.close();
         self.lesson_player.leave();
         *self.compared_run = None;
-        // `acted` saves the edited run. The notice reports either the change of branch or that saving failed.
-        let is_saved = self.runs.acted(environment);
+        // `save_edit` saves the edited run. The notice reports either the change of branch or that saving failed.
+        let is_saved = self.runs.save_edit(environment);
         *self.notice = Some(if is_saved { Notice::OtherFuture(previous_branch) } else { Notice::NotKept });
     }
 

@@ -3,7 +3,7 @@
 //! next.
 
 use super::RunControl;
-use crate::app::stage::playback::model::player::TimeMsg;
+use crate::app::stage::playback::model::player::PlaybackMsg;
 use crate::app::stage::run::model::lesson_player::ChallengeMsg;
 use crate::lesson::Stage;
 use crate::lesson::challenge::Attempt;
@@ -59,7 +59,7 @@ impl RunControl<'_> {
         let turn_end = attempt.zip(self.runs.session()).map(|(attempt, session)| attempt.turn_end(session));
         match (turn_end, self.runs.session_mut()) {
             (Some(turn_end), Some(session)) if turn_end > session.position() => {
-                self.playback.update(TimeMsg::PlayTo(turn_end), session);
+                self.playback.update(PlaybackMsg::PlayTo(turn_end), session);
             }
             (Some(_), _) => self.playback.stop(),
             (None, _) => self.playback.play(),
@@ -121,7 +121,7 @@ impl RunControl<'_> {
     pub(super) fn play_to_success(&mut self) {
         self.playback.stop();
         if let Some((position, session)) = self.context().success_position_ahead().zip(self.runs.session_mut()) {
-            self.playback.update(TimeMsg::PlayTo(position), session);
+            self.playback.update(PlaybackMsg::PlayTo(position), session);
         }
     }
 
@@ -141,7 +141,7 @@ impl RunControl<'_> {
         if is_solved {
             self.play_to_success();
         }
-        let is_paused = !self.playback.is_going();
+        let is_paused = !self.playback.is_active();
         let course_and_session = self.lesson_player.course_mut().zip(self.runs.session());
         if course_and_session.is_some_and(|(course, session)| course.evaluate_challenge(session, is_paused)) {
             self.play_to_success();

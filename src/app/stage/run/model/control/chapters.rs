@@ -9,7 +9,7 @@
 use super::RunControl;
 use crate::app::common::view::rpc::carried_entries;
 use crate::app::stage::cluster::model::actions::Selected;
-use crate::app::stage::playback::model::player::TimeMsg;
+use crate::app::stage::playback::model::player::PlaybackMsg;
 use crate::app::stage::run::model::comparison::ComparedRun;
 use crate::app::stage::run::model::lesson_player::{LessonMsg, LessonPlayer};
 use crate::app::stage::run::model::rhythm::Pacing;
@@ -61,7 +61,7 @@ impl RunControl<'_> {
                 self.go_to_next_chapter();
             }
             // The chapter has not been read yet: skip the animation, not the chapter.
-            LessonMsg::Next if self.playback.is_going() && self.is_before_chapter() => self.seek_to_chapter(),
+            LessonMsg::Next if self.playback.is_active() && self.is_before_chapter() => self.seek_to_chapter(),
             LessonMsg::Next => {
                 let Some(course) = &mut self.lesson_player.course else { return };
                 if course.can_reveal() {
@@ -69,7 +69,7 @@ impl RunControl<'_> {
                     self.update_lesson(LessonMsg::Guess(StudentResponse::ShowMe));
                 } else if matches!(course.stage(), Stage::Guessed(_)) {
                     // The first request plays towards the answer, and a second one skips to it.
-                    let is_playing = self.playback.is_going();
+                    let is_playing = self.playback.is_active();
                     self.show_chapter(/* is_animated */ !is_playing);
                 } else if course.needs_another_choice() {
                     self.update_lesson(LessonMsg::Back);
@@ -266,7 +266,7 @@ impl RunControl<'_> {
         let Some((session, course)) = self.runs.session_mut().zip(self.lesson_player.course()) else { return };
         let position = course.target_position(session);
         if is_animated && position > session.position() {
-            self.playback.update(TimeMsg::PlayTo(position), session);
+            self.playback.update(PlaybackMsg::PlayTo(position), session);
             return;
         }
         self.seek(position);
@@ -279,6 +279,6 @@ impl RunControl<'_> {
     pub(super) fn seek(&mut self, position: u64) {
         let Some(session) = self.runs.session_mut() else { return };
         while session.position() < position && session.step() {}
-        self.playback.update(TimeMsg::GoToStep(position), session);
+        self.playback.update(PlaybackMsg::GoToStep(position), session);
     }
 }

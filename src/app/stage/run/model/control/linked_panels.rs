@@ -43,7 +43,7 @@ impl RunControl<'_> {
         let Some(session) = self.runs.session_mut() else { return };
         let target = match value {
             COMPARED_PROTOCOL => Some(ComparisonTarget::Protocol),
-            _ => open_branch(session, value).map(ComparisonTarget::Future),
+            _ => open_branch(session, value).map(ComparisonTarget::Branch),
         };
         *self.compared_run = target.and_then(|target| ComparedRun::new(session, target));
         if self.compared_run.is_none() {

@@ -61,16 +61,15 @@ impl RunControl<'_> {
             compared_run: self.compared_run.as_ref(),
             schedule_at_us: *self.schedule_at_us,
             callout: None,
-            is_moving: playback.is_going(),
+            is_moving: playback.is_active(),
             is_resumed_attempt: self.runs.is_resumed_attempt(),
             is_guest: self.runs.is_guest(),
         }
     }
 
-    /// Opens the detailed protocol view at a pane, or the simple view for `None`. `is_close` means "close-up", and is
-    /// true in the protocol view.
+    /// Opens the detailed protocol view at a pane, or the simple view for `None`.
     pub fn show_pane(&mut self, pane: Option<Pane>) {
-        self.view_state.is_close = pane.is_some();
+        self.view_state.is_protocol_view = pane.is_some();
         if let Some(pane) = pane {
             self.protocol_view.update(ProtocolMsg::Show(pane));
         }
@@ -85,22 +84,22 @@ impl RunControl<'_> {
         self.view_state.viewpoint = None;
         *self.toolbar = Toolbar::default();
         self.protocol_view.reset();
-        self.lesson_player.go_away();
+        self.lesson_player.pause_for_other_run();
     }
 
-    /// Saves an edit that is not a command, such as a new title. Outside a lesson, [`Runs::acted`] also turns a run
+    /// Saves an edit that is not a command, such as a new title. Outside a lesson, [`Runs::save_edit`] also turns a run
     /// from a link into one of the user's saved runs. A failure to save is reported as `NotKept`.
     pub(crate) fn save_edit(&mut self, environment: &mut dyn PageEnvironment) {
         if self.lesson_player.course().is_some() {
             self.save_run(environment);
-        } else if !self.runs.acted(environment) {
+        } else if !self.runs.save_edit(environment) {
             *self.notice = Some(Notice::NotKept);
         }
     }
 
     /// Saves the run for the next visit.
     pub(crate) fn save_run(&mut self, environment: &mut dyn PageEnvironment) {
-        if !self.runs.keep(environment) {
+        if !self.runs.save(environment) {
             *self.notice = Some(Notice::NotKept);
         }
     }

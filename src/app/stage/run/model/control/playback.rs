@@ -6,7 +6,7 @@
 use super::RunControl;
 use crate::app::common::model::environment::PageEnvironment;
 use crate::app::stage::cluster::view::scene::Scene;
-use crate::app::stage::playback::model::player::TimeMsg;
+use crate::app::stage::playback::model::player::PlaybackMsg;
 use crate::app::stage::run::model::comparison::ComparedRun;
 use crate::app::stage::run::model::effect::Redraw;
 use crate::app::stage::run::model::lesson_player::LessonMsg;
@@ -17,27 +17,28 @@ use std::cmp::Ordering;
 
 impl RunControl<'_> {
     /// Handles *Play*, *Step*, *Back* and seeking. Moving past a lesson's open question reveals its answer.
-    pub(crate) fn update_playback(&mut self, msg: TimeMsg, environment: &mut dyn PageEnvironment) {
-        if msg == TimeMsg::PlayPause && !self.playback.is_going() {
+    pub(crate) fn update_playback(&mut self, msg: PlaybackMsg, environment: &mut dyn PageEnvironment) {
+        if msg == PlaybackMsg::PlayPause && !self.playback.is_active() {
             return self.start_playing();
         }
-        if matches!(msg, TimeMsg::Step { .. }) && self.position_relative_to_question().is_some_and(Ordering::is_ge) {
+        if matches!(msg, PlaybackMsg::Step { .. }) && self.position_relative_to_question().is_some_and(Ordering::is_ge)
+        {
             return self.update_lesson(LessonMsg::Guess(StudentResponse::ShowMe));
         }
         *self.notice = None;
         // An open panel or an active tool suspends playback. The button then says *Play*, and cancelling the tool and
-        // closing the panel (`move_on`) is all that it takes to resume.
+        // closing the panel is all that it takes to resume.
         let is_suspended = self.context().suspends_playback();
         self.toolbar.cancel();
-        if msg == TimeMsg::PlayPause {
-            self.view_state.move_on();
+        if msg == PlaybackMsg::PlayPause {
+            self.view_state.release_playback();
             if is_suspended {
                 return;
             }
             self.lesson_player.pacing = Pacing::Waiting;
         } else if self.view_state.overlay() != Overlay::Why {
             // The *Why?* panel stays open while the user steps to the events that it mentions.
-            self.view_state.move_on();
+            self.view_state.release_playback();
         }
         if let Some(session) = self.runs.session_mut() {
             let previous_position = session.position();
@@ -45,7 +46,7 @@ impl RunControl<'_> {
             if session.position() != previous_position {
                 self.lesson_player.sync_beat_with_position(session);
             }
-            if matches!(msg, TimeMsg::Step { .. }) {
+            if matches!(msg, PlaybackMsg::Step { .. }) {
                 // This reveals the answer if the step has reached it.
                 self.lesson_player.arrive(session);
             }
@@ -54,7 +55,7 @@ impl RunControl<'_> {
         if self.position_relative_to_question().is_some_and(Ordering::is_gt) {
             self.update_lesson(LessonMsg::Guess(StudentResponse::ShowMe));
         }
-        if !self.playback.is_going() {
+        if !self.playback.is_active() {
             self.save_run(environment);
         }
     }
@@ -68,7 +69,7 @@ impl RunControl<'_> {
         }
         *self.notice = None;
         self.toolbar.cancel();
-        self.view_state.move_on();
+        self.view_state.release_playback();
         self.play_to_ending();
     }
 
@@ -103,15 +104,15 @@ impl RunControl<'_> {
             return self.tick_round(round, elapsed_ms, environment);
         }
         let (Some(session), Some(scene)) = (self.runs.session_mut(), scene) else { return Redraw::Nothing };
-        let (had_callout, was_playing) = (self.playback.is_lingering_on_callout(session), self.playback.is_going());
+        let (had_callout, was_playing) = (self.playback.is_lingering_on_callout(session), self.playback.is_active());
         let frame = self.playback.tick(elapsed_ms, session, scene, word_count);
         let has_changed = frame.has_stepped
             || frame.notice.is_some()
-            || !self.playback.is_going()
+            || !self.playback.is_active()
             || self.compared_run.is_some()
             || had_callout != self.playback.is_lingering_on_callout(session);
         *self.notice = frame.notice.or_else(|| self.notice.take());
-        if !self.playback.is_going() {
+        if !self.playback.is_active() {
             self.lesson_player.arrive(session);
             if was_playing {
                 self.continue_passage(frame.has_stepped);

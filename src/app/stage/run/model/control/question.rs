@@ -5,7 +5,7 @@
 use super::RunControl;
 use crate::app::common::model::route::{Route, UNTIL};
 use crate::app::stage::playback::model::moment::ExactMoment;
-use crate::app::stage::playback::model::player::TimeMsg;
+use crate::app::stage::playback::model::player::PlaybackMsg;
 use crate::app::stage::run::model::ending::{Ending, RunIdentity, default_ending, is_note};
 use crate::app::stage::run::model::live_question::LiveQuestion;
 use crate::scenario::Run;
@@ -93,7 +93,7 @@ impl RunControl<'_> {
 
     pub(crate) fn watch_from_start(&mut self) {
         let Some((moment, session)) = self.context().linked_moment().zip(self.runs.session_mut()) else { return };
-        *self.notice = self.playback.update(TimeMsg::GoToStep(0), session);
+        *self.notice = self.playback.update(PlaybackMsg::GoToStep(0), session);
         self.toolbar.cancel();
         self.view_state.close();
         self.playback.watch_until(moment);
@@ -114,7 +114,7 @@ impl RunControl<'_> {
             return self.playback.watch_until(moment);
         }
         match self.context().question_ending_ahead().zip(self.runs.session_mut()) {
-            Some((position, session)) => *self.notice = self.playback.update(TimeMsg::PlayTo(position), session),
+            Some((position, session)) => *self.notice = self.playback.update(PlaybackMsg::PlayTo(position), session),
             None => self.playback.play(),
         }
     }
@@ -123,7 +123,7 @@ impl RunControl<'_> {
     pub(crate) fn return_to_question(&mut self) {
         let Some(position) = self.context().asked_question().map(|question| question.position) else { return };
         let Some((moment, session)) = self.context().linked_moment().zip(self.runs.session_mut()) else { return };
-        self.playback.update(TimeMsg::GoToStep(position), session);
+        self.playback.update(PlaybackMsg::GoToStep(position), session);
         moment.visit(session);
         (self.lesson_player.answer, *self.notice) = (None, None);
         if let Some(ending) = &mut self.view_state.question_ending {

@@ -12,7 +12,7 @@ impl RunControl<'_> {
     /// Starts a round. If one is playing, it is finished at once.
     pub(super) fn deliver_all(&mut self, environment: &mut dyn PageEnvironment) {
         self.toolbar.cancel();
-        self.view_state.move_on();
+        self.view_state.release_playback();
         if self.playback.round().is_none()
             && let Some(session) = self.runs.session()
         {

@@ -4,7 +4,7 @@
 use super::RunControl;
 use crate::app::common::model::environment::PageEnvironment;
 use crate::app::stage::cluster::model::actions::Selected;
-use crate::app::stage::playback::model::player::TimeMsg;
+use crate::app::stage::playback::model::player::PlaybackMsg;
 use crate::app::stage::run::model::rhythm::Pacing;
 use crate::lesson::story::{Activity, BID_LATENCY_US, Bidder, arriving_bid, leaders, next_bid};
 use crate::raft::ReplicaId;
@@ -36,7 +36,7 @@ impl RunControl<'_> {
             let turn_end_position = attempt.turn_end(session);
             session.seek(departure_position);
             session.set_playhead(departure_us);
-            self.playback.update(TimeMsg::PlayTo(turn_end_position), session);
+            self.playback.update(PlaybackMsg::PlayTo(turn_end_position), session);
         }
     }
 
@@ -77,9 +77,9 @@ impl RunControl<'_> {
             return;
         }
         // Leave the protocol view.
-        self.view_state.is_close = false;
+        self.view_state.is_protocol_view = false;
         let opens_menu =
-            matches!(self.view_state.chosen, Some(Selected::Node(_) | Selected::Client(_) | Selected::Partition));
+            matches!(self.view_state.selected, Some(Selected::Node(_) | Selected::Client(_) | Selected::Partition));
         // The student wants to act, so finish what is still playing: the introduction, and a travelling bid.
         if opens_menu && self.lesson_player.has_task() {
             if self.lesson_player.unfinished_passage().is_some() {

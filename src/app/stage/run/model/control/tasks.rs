@@ -27,7 +27,7 @@ impl RunContext<'_> {
     /// The node that a link must name, because its recipient would otherwise see the tasks of another.
     pub(crate) fn task_node_parameter(&self) -> Option<ReplicaId> {
         // During playback, the initial node changes with every event, and the address must not.
-        let first_node = || if self.playback.is_going() { None } else { self.session.map(initial_node) };
+        let first_node = || if self.playback.is_active() { None } else { self.session.map(initial_node) };
         let usual_node = self.protocol_view.discussed_node.or_else(first_node);
         self.protocol_view.task_node.filter(|&node| Some(node) != usual_node)
     }
@@ -36,7 +36,7 @@ impl RunContext<'_> {
 impl RunControl<'_> {
     pub(crate) fn run_next_task(&mut self, node: ReplicaId, environment: &mut dyn PageEnvironment) {
         self.toolbar.cancel();
-        self.view_state.move_on();
+        self.view_state.release_playback();
         if let Some(session) = self.runs.session_mut() {
             *self.notice = self.playback.run_next_task(session, node);
             self.lesson_player.sync_beat_with_position(session);

@@ -49,7 +49,7 @@ impl RunControl<'_> {
                 return self.perform_actions([read_at(leader)], environment);
             }
             (ToolbarMsg::Use(NodeTool::OnNode(Tool::Restart)), _) if acts_on_picture && let [node] = down_ids[..] => {
-                ClusterAction::Start { node, is_wiped: false }
+                ClusterAction::Restart { node, is_wiped: false }
             }
             (ToolbarMsg::DeliverAll, _) => return self.deliver_all(environment),
             (ToolbarMsg::DropAll, _) => {
@@ -96,7 +96,7 @@ impl RunControl<'_> {
                     picked_nodes.union(toggled_set).without(picked_nodes.intersection(toggled_set));
             }
             (ToolbarMsg::Split, _) if can_split => {
-                ClusterAction::CutOff { nodes: self.toolbar.picked_nodes, with_client: false }
+                ClusterAction::Partition { nodes: self.toolbar.picked_nodes, with_client: false }
             }
             (ToolbarMsg::Pick(_) | ToolbarMsg::Split, _) => return,
         };
@@ -161,7 +161,7 @@ impl RunControl<'_> {
         if let Err(error) = session.transaction(edit) {
             return *self.notice = Some(Notice::Cannot(error));
         }
-        self.view_state.move_on();
+        self.view_state.release_playback();
         self.finish_action(previous_branch, /* schedule_at_us */ None, environment);
     }
 }

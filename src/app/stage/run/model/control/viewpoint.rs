@@ -15,12 +15,12 @@ use crate::text::{Failure, Notice};
 const QUOTED_CHARS_MAX: usize = 30;
 
 impl RunControl<'_> {
-    /// Shows the run as one node sees it, or with `None`, the whole cluster. A node's view turns off the protocol view
-    /// (`is_close`), which would show the state of all nodes.
+    /// Shows the run as one node sees it, or with `None`, the whole cluster. A node's view turns off the protocol view,
+    /// which would show the state of all nodes.
     pub(crate) fn set_viewpoint(&mut self, viewpoint: Option<Viewpoint>) {
         self.view_state.close();
         self.toolbar.cancel();
-        self.view_state.is_close &= viewpoint.is_none();
+        self.view_state.is_protocol_view &= viewpoint.is_none();
         self.view_state.viewpoint = viewpoint;
     }
 
@@ -42,14 +42,15 @@ impl RunControl<'_> {
             }
         }
         if let Some(node) = self.context().required_viewer() {
-            (self.view_state.viewpoint, self.view_state.is_close) = (Some(Viewpoint::of(node)), false);
+            (self.view_state.viewpoint, self.view_state.is_protocol_view) = (Some(Viewpoint::of(node)), false);
         }
-        let shows_cluster =
-            self.view_state.is_close || self.view_state.is_setting_up() || self.view_state.overlay() == Overlay::Why;
+        let shows_cluster = self.view_state.is_protocol_view
+            || self.view_state.is_setting_up()
+            || self.view_state.overlay() == Overlay::Why;
         self.view_state.viewpoint.take_if(|viewpoint| shows_cluster || viewpoint.node.0 >= node_count);
         self.playback.viewer = self.context().viewer();
         // In a node's view, only nodes can be selected.
-        if self.playback.viewer.is_some() && !matches!(self.view_state.chosen, Some(Selected::Node(_))) {
+        if self.playback.viewer.is_some() && !matches!(self.view_state.selected, Some(Selected::Node(_))) {
             self.view_state.select(None);
         }
     }
@@ -61,7 +62,7 @@ impl RunControl<'_> {
         let Some(course) = self.lesson_player.course() else { return };
         self.view_state.viewpoint =
             references.viewer.map(|node| Viewpoint { node, is_revealed: course.stage() != Stage::Told });
-        self.view_state.is_close &= references.viewer.is_none();
+        self.view_state.is_protocol_view &= references.viewer.is_none();
         self.compared_run.take_if(|compared_run| compared_run.is_from_lesson());
         if references.has_compared_run {
             *self.compared_run = course.paired_run().map(ComparedRun::from_lesson);

@@ -111,7 +111,7 @@ impl RunControl<'_> {
     /// Selects a view by its name in a URL or a step: `simple`, `protocol` or a pane. Other names change nothing.
     pub(crate) fn show_view(&mut self, name: &str) {
         let named_pane = PANE_NAMES.iter().find(|(_, pane_name)| *pane_name == name).map(|&(pane, _)| pane);
-        let is_protocol_view = &mut self.view_state.is_close;
+        let is_protocol_view = &mut self.view_state.is_protocol_view;
         match (named_pane, name) {
             (Some(pane), _) => (*is_protocol_view, self.protocol_view.pane) = (true, pane),
             (None, "protocol") => (*is_protocol_view, self.protocol_view.pane) = (true, Pane::State),
@@ -124,7 +124,7 @@ impl RunControl<'_> {
     pub fn show_step(&mut self, step: &Step, environment: &mut dyn PageEnvironment) {
         self.save_run(environment);
         // Pause the open lesson, because the step's run replaces its run.
-        self.lesson_player.go_away();
+        self.lesson_player.pause_for_other_run();
         if step.is_lesson() {
             let course = Course::of_walkthrough(Walkthrough::new(String::new(), vec![step.clone()]), self.lessons);
             if let Some(session) = course.and_then(|course| course.open().or_else(|| course.attempt()?.start())) {

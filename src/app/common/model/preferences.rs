@@ -113,7 +113,7 @@ impl Preferences {
         let (is_dark, reduces_motion) = (next_override(), next_override());
         Self {
             is_dark,
-            reduces_motion: reduces_motion,
+            reduces_motion,
             is_protocol_view: next_override() == SystemOverride::Yes,
             is_presenting: false,
         }

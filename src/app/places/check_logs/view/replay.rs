@@ -221,7 +221,7 @@ fn flight(replay: &Replay, in_flight: &MessageInFlight) -> Flight {
         from: message.from,
         to: message.to,
         number: u32::try_from(in_flight.sent).unwrap_or(u32::MAX),
-        style: style,
+        style,
         text: outcome.map_or_else(|| title.clone(), |outcome| format!("{title}\n{outcome}")),
         label: describe(&replay.trace, message),
         is_altered: false,
@@ -273,7 +273,7 @@ pub fn leadership_timeline(replay: &Replay) -> LeaderTimeline {
     let tick_interval_us = log_end_us.div_ceil(SCALE_PARTS).max(1).next_multiple_of(1_000_000);
     let mut timeline = LeaderTimeline {
         known_us: log_end_us,
-        tick_interval_us: tick_interval_us,
+        tick_interval_us,
         until_us: tick_interval_us * SCALE_PARTS,
         ..LeaderTimeline::default()
     };
@@ -291,7 +291,7 @@ pub fn leadership_timeline(replay: &Replay) -> LeaderTimeline {
             _ => {
                 let labels = match election.term {
                     Some(term) => {
-                        language().period(words(replay), node, term).map(|labels| plain(&replay.trace, &labels))
+                        language().reign(words(replay), node, term).map(|labels| plain(&replay.trace, &labels))
                     }
                     None => std::array::from_fn(|_| node_name(&replay.trace, node)),
                 };

@@ -86,7 +86,7 @@ pub fn measures(radius: f64, rem: f64, has_large_entries: bool) -> Measures {
     let log_top = timer_radius + rem * 0.95;
     // These factors define the proportions of a node. The parts that hold text also depend on the font size.
     Measures {
-        timer_radius: timer_radius,
+        timer_radius,
         outer_radius: radius * 1.33,
         strip: log_top,
         place: entry_size,

@@ -312,7 +312,7 @@ fn member_node(session: &Session, id: ReplicaId, is_voter: bool, is_learner: boo
     let name = language().replica_name(terminology, id, state_word, Some(term), sim.is_paused(id), None);
     Node {
         role,
-        state_word: state_word,
+        state_word,
         is_observer,
         is_paused: sim.is_paused(id),
         term,
@@ -401,7 +401,7 @@ pub(crate) fn client(session: &Session, client_number: u8) -> Option<Client> {
     };
     Some(Client {
         name: accessible_name,
-        next_write: next_write,
+        next_write,
         is_waiting: matches!(outcome, Some(Outcome::Asked | Outcome::Waits)),
         is_unsure: outcome == Some(Outcome::Unknown),
     })
@@ -423,7 +423,7 @@ pub fn scene(session: &Session) -> Scene {
         groups,
         links,
         client,
-        changed_rules_notice: changed_rules_notice,
+        changed_rules_notice,
         ..Scene::of_nodes(nodes)
     }
 }

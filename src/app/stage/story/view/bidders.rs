@@ -126,9 +126,9 @@ fn flight(bid: Bid, node: ReplicaId, style: MessageStyle, sent_us: u64, vocabula
         from,
         to,
         number: u32::try_from(bid.value).unwrap_or(u32::MAX),
-        style: style,
+        style,
         label: label!("story-message", name = text.trim(), from = sender_name, to = receiver_name),
-        text: text,
+        text,
         is_altered: false,
         // A bid is drawn as data.
         entries: Vec::from_iter((style == MessageStyle::Request).then_some(NO_TERM)),

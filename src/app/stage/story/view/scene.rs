@@ -114,7 +114,7 @@ impl SceneSimplifier {
             name,
             hint: String::new(),
             state_word: role_word,
-            is_in_violation: is_in_violation,
+            is_in_violation,
             term: NO_TERM,
             timer: timer_ring,
             ..node.clone()

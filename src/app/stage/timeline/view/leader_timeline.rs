@@ -72,7 +72,7 @@ impl LeaderTimeline {
                 MarkKind::Became { role: RoleKind::Leader, epoch } => {
                     let (node, row) = (mark.replica, timeline.free_row(mark.at_us));
                     let span_us = (mark.at_us, leadership_end_us(index, node));
-                    let texts = language.period(terminology, node, epoch).map(|text| wording::plain(session, &text));
+                    let texts = language.reign(terminology, node, epoch).map(|text| wording::plain(session, &text));
                     timeline.periods.push(LeaderPeriod { node, texts, term: epoch, span_us, row });
                 }
                 MarkKind::Became { role: RoleKind::Candidate, epoch } => {

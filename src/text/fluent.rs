@@ -187,7 +187,7 @@ fn glossary_term(key: &str) -> Option<GlossaryTerm> {
     Some(match key {
         "candidate" => GlossaryTerm::Candidate,
         "committed" => GlossaryTerm::Committed,
-        "election-timeout" => GlossaryTerm::ELECTION_TIMEOUT,
+        "election-timeout" => GlossaryTerm::ElectionTimeout,
         "follower" => GlossaryTerm::Follower,
         "high-watermark" => GlossaryTerm::HighWatermark,
         "leader" => GlossaryTerm::Leader,

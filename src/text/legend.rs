@@ -9,14 +9,12 @@ pub enum LegendSymbol {
     Down,
     Paused,
     /// A node's election timer.
-    Patience,
+    ElectionTimeout,
     Unattached,
     Prospective,
     Resigned,
-    /// A request.
-    Question,
-    /// A response.
-    Answer,
+    Request,
+    Response,
     /// A message that carries entries.
     Entries,
     Heartbeat,
@@ -25,30 +23,28 @@ pub enum LegendSymbol {
     /// A message that waits until the user releases it.
     Held,
     /// A committed entry.
-    Done,
+    Committed,
     /// An uncommitted entry.
-    NotDone,
+    Uncommitted,
     /// An entry that the leader has and this node lacks.
     Missing,
     /// A conflicting entry.
-    WillBeCut,
-    /// A partition.
-    Island,
+    Conflicting,
+    Partition,
     /// A slow link.
     Slow,
     /// A link that is blocked in one direction.
-    CutOneWay,
+    BlockedOneWay,
     Client,
     /// A leader's time in office, on the timeline.
-    Reign,
+    Leadership,
     /// An election, on the timeline.
-    Asked,
+    Election,
     /// One of the user's actions, on the timeline.
-    Act,
+    Action,
     /// The events after the current position.
     Ahead,
-    /// A safety violation.
-    Broken,
+    Violation,
     /// The colours that distinguish terms.
     Terms,
 }
@@ -68,23 +64,4 @@ pub trait Marks {
     fn further_terms(&self) -> Vec<(&'static str, &'static str)> {
         Vec::new()
     }
-}
-
-impl super::GlossaryTerm {
-    pub const ELECTION_TIMEOUT: Self = Self::Patience;
-}
-
-impl LegendSymbol {
-    pub const ELECTION_TIMEOUT: Self = Self::Patience;
-    pub const REQUEST: Self = Self::Question;
-    pub const RESPONSE: Self = Self::Answer;
-    pub const COMMITTED: Self = Self::Done;
-    pub const UNCOMMITTED: Self = Self::NotDone;
-    pub const CONFLICTING: Self = Self::WillBeCut;
-    pub const PARTITION: Self = Self::Island;
-    pub const BLOCKED_ONE_WAY: Self = Self::CutOneWay;
-    pub const LEADERSHIP: Self = Self::Reign;
-    pub const ELECTION: Self = Self::Asked;
-    pub const ACTION: Self = Self::Act;
-    pub const VIOLATION: Self = Self::Broken;
 }

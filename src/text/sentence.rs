@@ -22,8 +22,7 @@ pub enum GlossaryTerm {
     Entry,
     Committed,
     Majority,
-    /// The election timeout.
-    Patience,
+    ElectionTimeout,
     /// The position of a record in a KRaft log.
     Offset,
     /// The offset up to which a KRaft log is committed.

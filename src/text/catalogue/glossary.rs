@@ -16,7 +16,7 @@ pub fn define(locale: Locale, terminology: &Terminology, term: GlossaryTerm) -> 
         }
         GlossaryTerm::Log => (locale.label("glossary-log"), locale.label("glossary-log-meaning").into()),
         GlossaryTerm::Majority => (locale.label("glossary-majority"), locale.label("glossary-majority-meaning").into()),
-        GlossaryTerm::ELECTION_TIMEOUT => {
+        GlossaryTerm::ElectionTimeout => {
             (locale.label("glossary-election-timeout"), locale.label("glossary-election-timeout-meaning").into())
         }
         GlossaryTerm::Committed => {
@@ -80,7 +80,7 @@ pub fn link_terms(locale: Locale, earlier_texts: &[&str], text: &str) -> Sentenc
         (GlossaryTerm::Entry, locale.label("forms-entry")),
         (GlossaryTerm::Committed, locale.label("forms-committed")),
         (GlossaryTerm::Majority, locale.label("forms-majority")),
-        (GlossaryTerm::ELECTION_TIMEOUT, locale.label("forms-election-timeout")),
+        (GlossaryTerm::ElectionTimeout, locale.label("forms-election-timeout")),
     ];
     let first_use = |(term, forms): (GlossaryTerm, &str)| {
         let find_any_form = |text: &str| forms.split(',').filter_map(|form| find_word(text, form.trim())).min();

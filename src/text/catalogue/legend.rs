@@ -16,7 +16,7 @@ pub fn legend_sections(locale: Locale) -> Vec<LegendSection> {
                 (LegendSymbol::Down, locale.label("legend-crashed"), locale.label("legend-crashed-meaning")),
                 (LegendSymbol::Paused, locale.label("legend-paused"), locale.label("legend-paused-meaning")),
                 (
-                    LegendSymbol::ELECTION_TIMEOUT,
+                    LegendSymbol::ElectionTimeout,
                     locale.label("legend-election-timer"),
                     locale.label("legend-election-timer-meaning"),
                 ),
@@ -36,8 +36,8 @@ pub fn legend_sections(locale: Locale) -> Vec<LegendSection> {
         section(
             locale.label("legend-messages"),
             vec![
-                (LegendSymbol::REQUEST, locale.label("legend-request"), locale.label("legend-request-meaning")),
-                (LegendSymbol::RESPONSE, locale.label("legend-response"), locale.label("legend-response-meaning")),
+                (LegendSymbol::Request, locale.label("legend-request"), locale.label("legend-request-meaning")),
+                (LegendSymbol::Response, locale.label("legend-response"), locale.label("legend-response-meaning")),
                 (LegendSymbol::Entries, locale.label("legend-entries"), locale.label("legend-entries-meaning")),
                 (LegendSymbol::Heartbeat, locale.label("legend-heartbeat"), locale.label("legend-heartbeat-meaning")),
                 (LegendSymbol::Lost, locale.label("legend-lost"), locale.label("legend-lost-meaning")),
@@ -47,15 +47,15 @@ pub fn legend_sections(locale: Locale) -> Vec<LegendSection> {
         section(
             locale.label("legend-logs"),
             vec![
-                (LegendSymbol::COMMITTED, locale.label("legend-committed"), locale.label("legend-committed-meaning")),
+                (LegendSymbol::Committed, locale.label("legend-committed"), locale.label("legend-committed-meaning")),
                 (
-                    LegendSymbol::UNCOMMITTED,
+                    LegendSymbol::Uncommitted,
                     locale.label("legend-uncommitted"),
                     locale.label("legend-uncommitted-meaning"),
                 ),
                 (LegendSymbol::Missing, locale.label("legend-missing"), locale.label("legend-missing-meaning")),
                 (
-                    LegendSymbol::CONFLICTING,
+                    LegendSymbol::Conflicting,
                     locale.label("legend-conflicting"),
                     locale.label("legend-conflicting-meaning"),
                 ),
@@ -64,10 +64,10 @@ pub fn legend_sections(locale: Locale) -> Vec<LegendSection> {
         section(
             locale.label("legend-network"),
             vec![
-                (LegendSymbol::PARTITION, locale.label("legend-partition"), locale.label("legend-partition-meaning")),
+                (LegendSymbol::Partition, locale.label("legend-partition"), locale.label("legend-partition-meaning")),
                 (LegendSymbol::Slow, locale.label("legend-slow-link"), locale.label("legend-slow-link-meaning")),
                 (
-                    LegendSymbol::BLOCKED_ONE_WAY,
+                    LegendSymbol::BlockedOneWay,
                     locale.label("legend-blocked-one-way"),
                     locale.label("legend-blocked-one-way-meaning"),
                 ),
@@ -78,15 +78,15 @@ pub fn legend_sections(locale: Locale) -> Vec<LegendSection> {
             locale.label("legend-timeline"),
             vec![
                 (
-                    LegendSymbol::LEADERSHIP,
+                    LegendSymbol::Leadership,
                     locale.label("legend-leadership"),
                     locale.label("legend-leadership-meaning"),
                 ),
-                (LegendSymbol::ELECTION, locale.label("legend-election"), locale.label("legend-election-meaning")),
-                (LegendSymbol::ACTION, locale.label("legend-your-action"), locale.label("legend-your-action-meaning")),
+                (LegendSymbol::Election, locale.label("legend-election"), locale.label("legend-election-meaning")),
+                (LegendSymbol::Action, locale.label("legend-your-action"), locale.label("legend-your-action-meaning")),
                 (LegendSymbol::Ahead, locale.label("legend-later-events"), locale.label("legend-later-events-meaning")),
                 (
-                    LegendSymbol::VIOLATION,
+                    LegendSymbol::Violation,
                     locale.label("legend-safety-violation"),
                     locale.label("legend-safety-violation-meaning"),
                 ),

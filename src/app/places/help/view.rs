@@ -16,7 +16,7 @@ const LINKED_TERMS: [GlossaryTerm; 13] = [
     GlossaryTerm::Entry,
     GlossaryTerm::Committed,
     GlossaryTerm::Majority,
-    GlossaryTerm::ELECTION_TIMEOUT,
+    GlossaryTerm::ElectionTimeout,
     GlossaryTerm::Offset,
     GlossaryTerm::HighWatermark,
 ];

@@ -73,15 +73,15 @@ fn draw_symbol(symbol: LegendSymbol) -> Html {
             html! { <path class="pause-bars" transform="translate(0 12)" d={pause_bars(9.0)} /> },
         ),
         // A timer ring (CSS class `fuse`) of radius 38, with 30% of its time left.
-        LegendSymbol::ELECTION_TIMEOUT => sample_node(
+        LegendSymbol::ElectionTimeout => sample_node(
             Some(RoleKind::Follower),
             html! { <path class="fuse" data-soon="" d={timer_arc(38.0, RADIUS, 0.3)} /> },
         ),
         LegendSymbol::Unattached => sample_node(Some(RoleKind::Unattached), html! {}),
         LegendSymbol::Prospective => sample_node(Some(RoleKind::Prospective), html! {}),
         LegendSymbol::Resigned => sample_node(Some(RoleKind::Resigned), html! {}),
-        LegendSymbol::REQUEST => sample_message("ask", "RequestVote", MarkKind::Request),
-        LegendSymbol::RESPONSE => sample_message("answer", &label!("inspector-granted"), MarkKind::Yes),
+        LegendSymbol::Request => sample_message("ask", "RequestVote", MarkKind::Request),
+        LegendSymbol::Response => sample_message("answer", &label!("inspector-granted"), MarkKind::Yes),
         LegendSymbol::Entries => sample_message("ask", "AppendEntries", MarkKind::Entries),
         LegendSymbol::Heartbeat => sample_message("heartbeat", &label!("arrow-heartbeat"), MarkKind::Heartbeat),
         LegendSymbol::Lost => {
@@ -95,11 +95,11 @@ fn draw_symbol(symbol: LegendSymbol) -> Html {
         LegendSymbol::Held => {
             sample_message("ask yours", &format!("Fetch · {}", label!("arrow-held")), MarkKind::Request)
         }
-        LegendSymbol::COMMITTED => return sample_entries(&[(Committed, 1), (Committed, 1), (Unannounced, 2)]),
-        LegendSymbol::UNCOMMITTED => return sample_entries(&[(Committed, 1), (Uncommitted, 1), (Uncommitted, 2)]),
+        LegendSymbol::Committed => return sample_entries(&[(Committed, 1), (Committed, 1), (Unannounced, 2)]),
+        LegendSymbol::Uncommitted => return sample_entries(&[(Committed, 1), (Uncommitted, 1), (Uncommitted, 2)]),
         LegendSymbol::Missing => return sample_entries(&[(Committed, 1), (Missing, 0), (Missing, 0)]),
-        LegendSymbol::CONFLICTING => return sample_entries(&[(Committed, 1), (Conflicting, 1), (Conflicting, 1)]),
-        LegendSymbol::PARTITION => {
+        LegendSymbol::Conflicting => return sample_entries(&[(Committed, 1), (Conflicting, 1), (Conflicting, 1)]),
+        LegendSymbol::Partition => {
             let line_path = "M-50 -30Q-20 20 50 30";
             html! {
                 <>
@@ -116,7 +116,7 @@ fn draw_symbol(symbol: LegendSymbol) -> Html {
                 </>
             }
         }
-        LegendSymbol::BLOCKED_ONE_WAY => {
+        LegendSymbol::BlockedOneWay => {
             html! {
                 <>
                     <path class="link-line" d="M-50 0H0" />
@@ -132,13 +132,13 @@ fn draw_symbol(symbol: LegendSymbol) -> Html {
                 </g>
             }
         }
-        LegendSymbol::LEADERSHIP => timeline_bar(classes!("leadership", term_class(1))),
-        LegendSymbol::ELECTION => {
+        LegendSymbol::Leadership => timeline_bar(classes!("leadership", term_class(1))),
+        LegendSymbol::Election => {
             html! { <path class={classes!("asked", term_class(2))} d={shape(Some(RoleKind::Candidate), 8.0)} /> }
         }
-        LegendSymbol::ACTION => html! { <path class="action-flag" d="M0 8v-16h10l-3 4l3 4h-10" /> },
+        LegendSymbol::Action => html! { <path class="action-flag" d="M0 8v-16h10l-3 4l3 4h-10" /> },
         LegendSymbol::Ahead => timeline_bar(classes!("leadership", "ahead", term_class(2))),
-        LegendSymbol::VIOLATION => html! { <path class="alarm" d="M0 -14V14" /> },
+        LegendSymbol::Violation => html! { <path class="alarm" d="M0 -14V14" /> },
         LegendSymbol::Terms => return sample_entries(&[1, 2, 3, 4, 5].map(|term| (Committed, term))),
     };
     html! { <svg class="stage" viewBox="-60 -40 120 80" aria-hidden="true">{ drawing }</svg> }

@@ -212,11 +212,10 @@ impl Violation {
 
 /// The violations up to the session's position.
 pub(crate) fn violations(session: &Session) -> Vec<Violation> {
-    let (language, terminology) = (wording::language(), wording::words(session));
     // `property` returns a tuple whose first item is the name. Users count nodes from 1.
     let violations = session.sim().violations().iter().map(|violation| Violation {
-        name: language.property(terminology, violation.property).0.to_string(),
-        property: raftwerk::text::STABLE.property(terminology, violation.property).0.to_string(),
+        name: wording::phrases(session).property(violation.property).0.to_string(),
+        property: raftwerk::text::STABLE.for_run(session.sim()).property(violation.property).0.to_string(),
         step: violation.step,
         node: violation.replica.0 + 1,
         text: wording::plain(session, &wording::violation(session, violation)),

@@ -14,7 +14,6 @@ note-own-backoff-over = { $node } ends the backoff after a Fetch that it sent to
 ## Fragments
 
 answer-list = { $list }, { $next }
-answer-join = { $first } { $second }
 answer-about = { $count ->
         [one] { $nodes }: { $answer }
        *[other] For each of { $nodes }: { $answer }

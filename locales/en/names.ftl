@@ -16,7 +16,6 @@ name-entry-count = { $count ->
 name-list = { $list }, { $next }
 name-sentences = { $first } { $second }
 
-message-ok = ok
 message-not-leader = not leader
 message-request = request
 message-committed = committed
@@ -192,11 +191,6 @@ label-queued = queued
 label-paused = paused
 label-group = group { $letter }
 label-with-detail = { $name }, { $detail }
-label-position = event { $event } of { $total }
-label-position-in-event = event { $event } + { $tasks } { $tasks ->
-        [one] task
-       *[other] tasks
-    } of { $total }
 label-new-session = new
 label-never = never
 label-ago = { $ms } ms ago
@@ -209,13 +203,6 @@ payload-joint = voters { $voters } (old: { $old })
 payload-learners = { $voters }, learners { $learners }
 payload-new-session = new session
 payload-read = read { $key }
-
-cell-uncommitted = not known to be committed
-cell-committed = committed
-cell-applied = committed and applied
-cell-superseded = can never be committed
-cell-differs = differs from the leader’s log
-cell-description = { $payload }, { $term }, { $state }. { $reason }
 
 link-state-blocked = blocked
 link-state-partitioned = partitioned

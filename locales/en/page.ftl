@@ -18,15 +18,11 @@ view-undo-the-timeout = Undo the timeout
 view-undo-the-delivery = Undo the delivery
 view-undo-the-drop = Undo the drop
 view-undo-the-hold = Undo the hold
-view-behind = { $count } behind
 view-new-voters = new voters: need { $need } of { $voters }
 view-old-voters = old voters: need { $need } of { $voters }
 view-timeout = times out at { $time }
 view-side = partition side: { $nodes }
-view-response = response
-view-heartbeat = heartbeat
 view-quoted = “{ $text }”
-view-message = { $message }, from { $from } to { $to }
 view-long-link = This link is { $length } characters long. Some chat and email apps truncate long links, so consider sharing a file instead.
 view-link = link from { $from } to { $to }
 view-swap = Swap with { $other }
@@ -100,4 +96,3 @@ search-shrinking = Shrinking the run: { $actions } { $actions ->
         [one] action
        *[other] actions
     } and { $events } events remain.
-search-without = Without this action: { $outcome }

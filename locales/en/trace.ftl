@@ -182,11 +182,9 @@ trace-unchecked-elections = Elections may be missing from the table, because the
 trace-unchecked-nodes = Cannot check nodes whose log output is missing: { $nodes }.
 trace-evidence = Evidence
 trace-line = Line { $number }
-trace-counts = Events: { $events }. Nodes: { $nodes }. Other lines: { $others }.
 
 ## Messages and other events
 
-trace-term = term
 trace-event-start = { $node } starts.
 trace-event-stop = { $node } stops.
 trace-event-apply = { $node } applies entry { $index }.
@@ -418,8 +416,6 @@ trace-recorder-run = Run your tests and import run.log.
 trace-choose = Choose files
 trace-example = Show an example
 trace-title = Imported logs
-trace-violations = Violations
-trace-no-violation = No violations were found in the log files.
 trace-violation-count = { $count ->
         [one] 1 violation
        *[other] { $count } violations

@@ -14,7 +14,6 @@ note-own-backoff-over = { $node } 寻找领导者时给自己发过 Fetch，随�
 ## Fragments
 
 answer-list = { $list }、{ $next }
-answer-join = { $first }{ $second }
 answer-about = { $nodes }：{ $answer }
 pause-clause = { $nodes } 暂停
 pause-remark = { $pause }了。

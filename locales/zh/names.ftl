@@ -10,7 +10,6 @@ name-entry-count = { $count } 个条目
 name-list = { $list }、{ $next }
 name-sentences = { $first }{ $second }
 
-message-ok = 成功
 message-not-leader = 非领导者
 message-request = 请求
 message-committed = 已提交
@@ -183,8 +182,6 @@ label-queued = 排队中
 label-paused = 已暂停
 label-group = 分区 { $letter }
 label-with-detail = { $name }，{ $detail }
-label-position = 事件 { $event } / { $total }
-label-position-in-event = 事件 { $event } + { $tasks } 个任务 / { $total }
 label-new-session = 会话
 label-never = 从未
 label-ago = { $ms } 毫秒前
@@ -197,13 +194,6 @@ payload-joint = 投票者 { $voters }（旧：{ $old }）
 payload-learners = { $voters }，学习者 { $learners }
 payload-new-session = 新会话
 payload-read = 读取 { $key }
-
-cell-uncommitted = 尚不知是否已提交
-cell-committed = 已提交
-cell-applied = 已提交并应用
-cell-superseded = 不可能再被提交
-cell-differs = 与领导者的日志不同
-cell-description = { $payload }，{ $term }，{ $state }。{ $reason }
 
 link-state-blocked = 已阻断
 link-state-partitioned = 已分区

@@ -149,11 +149,9 @@ trace-unchecked-elections = 日志文件没有覆盖所有节点的全部时段�
 trace-unchecked-nodes = 以下节点缺少日志输出，无法检查：{ $nodes }。
 trace-evidence = 证据
 trace-line = 第 { $number } 行
-trace-counts = { $nodes } 个节点的 { $events } 个事件，另有 { $others } 行。
 
 ## Messages and other events
 
-trace-term = 任期
 trace-event-start = { $node } 启动。
 trace-event-stop = { $node } 停止。
 trace-event-apply = { $node } 应用条目 { $index }。
@@ -370,8 +368,6 @@ trace-recorder-run = 运行测试，然后导入 run.log。
 trace-choose = 选择文件
 trace-example = 查看示例
 trace-title = 导入的日志
-trace-violations = 违规
-trace-no-violation = 日志文件中未发现违规。
 trace-violation-count = { $count } 处违规
 trace-simulate = 从这里开始模拟
 trace-patterns = 模式

@@ -180,7 +180,7 @@ impl Simulation {
             number: key.number,
             is_copy: key.is_copy,
             at_us: flight.held.is_none().then_some(Big(key.at_us)),
-            text: STABLE.message(&flight.message.summary()),
+            text: STABLE.message_name(&flight.message.summary()),
             is_held: flight.held.is_some(),
             fields: field_rows.into_iter().map(|row| (row.name, row.value)).collect(),
         }

@@ -52,7 +52,7 @@ impl Hunter {
         validate_condition(condition, cluster.as_ref().map_or(NODES_MAX, |cluster| cluster.replicas))?;
         let family = cluster.as_ref().map(|cluster| cluster.protocol.family()).or(protocol.map(Into::into));
         // Log positions use the protocol's numbering, or KRaft's if no protocol is given.
-        let first_index = family.map_or(0, |family| language().words(family).first);
+        let first_index = family.map_or(0, |family| language().terminology_of(family).first);
         let condition =
             condition.map(|goal| goal.counted_from(first_index).ok_or_else(zero_index_error)).transpose()?;
         let families = family.map_or(Family::ALL.to_vec(), |family| vec![family]);

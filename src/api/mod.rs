@@ -376,7 +376,7 @@ impl Simulation {
         let since = since.map_or(Ok(0), |since| from_js::<shapes::Whole>("since", &since).map(|since| since.0))?;
         let costs = costs(&self.session, since);
         // A category of messages that the protocol lacks has an empty name, and is left out.
-        let category_names = STABLE.words_of(self.session.sim()).traffic;
+        let category_names = STABLE.for_run(self.session.sim()).terminology().traffic;
         let sent_counts = category_names
             .into_iter()
             .zip(costs.sent.map(|(_, count)| count))
@@ -388,9 +388,9 @@ impl Simulation {
 
     /// Lists the violations of safety properties so far.
     pub fn violations(&self) -> Result<ViolatedValue, JsValue> {
-        let terminology = wording::words(&self.session);
+        let stable_phrases = STABLE.for_run(self.session.sim());
         let violations = self.session.sim().violations().iter().map(|violation| {
-            let (property, _meaning) = STABLE.property(terminology, violation.property);
+            let (property, _meaning) = stable_phrases.property(violation.property);
             let text = wording::plain(&self.session, &wording::violation(&self.session, violation));
             Violated { property, step: v1::Big(violation.step), node: violation.replica.0 + 1, text }
         });

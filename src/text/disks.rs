@@ -8,12 +8,12 @@ use crate::sim::{Durations, LossCause, Sim, SyncMode, WorkKind};
 use crate::tr;
 
 #[deny(clippy::wildcard_enum_match_arm)]
-impl Phrases<'_> {
+impl Phrases {
     /// Formats a duration, in seconds if it is one second or longer.
     pub fn duration(self, duration_us: u64) -> String {
         match u32::try_from(duration_us) {
-            Ok(duration_us @ ..1_000_000) => self.language.span(duration_us),
-            _ => self.language.time(duration_us),
+            Ok(duration_us @ ..1_000_000) => self.short_duration(duration_us),
+            _ => self.time(duration_us),
         }
     }
 
@@ -21,9 +21,9 @@ impl Phrases<'_> {
     pub fn describe_work(self, kind: WorkKind, entries: u64) -> Sentence {
         match kind {
             WorkKind::Sync => tr!(for self, "work-sync"),
-            WorkKind::Apply if entries == 0 => tr!(for self, "work-apply", entries_word = self.terminology.entries),
+            WorkKind::Apply if entries == 0 => tr!(for self, "work-apply", entries_word = self.terminology().entries),
             // KRaft, the protocol that `pulls`, calls its entries records.
-            WorkKind::Apply if self.terminology.pulls => tr!(for self, "work-apply-records", count = entries),
+            WorkKind::Apply if self.terminology().pulls => tr!(for self, "work-apply-records", count = entries),
             WorkKind::Apply => tr!(for self, "work-apply-entries", count = entries),
             WorkKind::Snapshot => tr!(for self, "work-snapshot"),
             _ => unreachable!("{kind:?} has no phrase"),
@@ -60,7 +60,7 @@ impl Phrases<'_> {
 
     /// Describes the action that sets how long a node's syncs, applies and snapshots take. Zero durations are omitted.
     pub(super) fn describe_durations(self, id: ReplicaId, durations: Durations) -> Sentence {
-        let node = || self.language.who(id);
+        let node = || self.who(id);
         let sync_message_id =
             if durations.sync_mode == SyncMode::Background { "action-sync-background" } else { "action-sync-blocking" };
         let durations_by_message = [
@@ -69,7 +69,7 @@ impl Phrases<'_> {
             ("action-snapshot-time", durations.snapshot_us),
         ];
         let describe = |(message_id, duration_us): (&str, u32)| {
-            let (duration, entry_word) = (self.duration(duration_us.into()), self.terminology.entry);
+            let (duration, entry_word) = (self.duration(duration_us.into()), self.terminology().entry);
             (duration_us > 0).then(|| {
                 tr!(for self, message_id, node = node(), duration = duration, entry_word = entry_word).capital()
             })

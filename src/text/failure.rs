@@ -1,7 +1,8 @@
 //! The errors that the page reports when an import, an export, a save or another browser operation fails, and their
 //! localised messages.
 
-use super::fluent;
+use super::Phrases;
+use crate::label;
 use crate::scenario::plain;
 use serde::Deserialize;
 
@@ -86,7 +87,7 @@ impl Failure {
     }
 
     /// The localised message.
-    pub(super) fn text(&self, language_code: &str) -> String {
+    pub(super) fn text(&self, phrases: Phrases) -> String {
         let (message_id, detail): (_, &str) = match self {
             Self::Import(reason) => ("trace-error", reason),
             Self::Folder(name) => ("trace-error-folder", name),
@@ -119,6 +120,6 @@ impl Failure {
             Self::VideoUnsupported => ("failure-video-unsupported", ""),
             Self::WorkerBlocked(cause) => ("failure-worker-blocked", cause),
         };
-        fluent::format(language_code, message_id, &[("detail", plain(detail, DETAIL_LENGTH_MAX).into())]).plain(&[])
+        label!(for phrases, message_id, detail = plain(detail, DETAIL_LENGTH_MAX))
     }
 }

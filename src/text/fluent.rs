@@ -5,7 +5,9 @@
 //! That keeps nodes and entries selectable, and user text is never interpreted.
 
 use super::changed_rules::Suffixes;
+use super::phrases::Phrases;
 use super::sentence::{GlossaryTerm, Part, Referent, Sentence};
+use crate::raft::{ReplicaId, ReplicaSet};
 use fluent_bundle::concurrent::FluentBundle;
 use fluent_bundle::{FluentArgs, FluentResource, FluentValue};
 use std::borrow::Cow;
@@ -16,11 +18,21 @@ use std::sync::{Mutex, OnceLock, PoisonError};
 /// The wording of a language: the content of each of its files.
 type Wording = &'static [&'static str];
 
-pub(super) struct LanguageSource {
+/// A language of the page.
+#[derive(Debug)]
+pub struct Language {
+    /// The code that browsers and links use. It also names the language's files.
     pub code: &'static str,
+    /// The language's name for itself.
     pub name: &'static str,
     /// `None` if the page downloads the wording when the language is selected.
     embedded_wording: Option<Wording>,
+}
+
+impl Language {
+    pub fn phrases(&self) -> Phrases {
+        Phrases::of_bundle(bundle_index(self.code))
+    }
 }
 
 /// Takes the names of a language's Fluent files once, and defines both ways to load them: the list `FILES` for
@@ -71,7 +83,7 @@ files!(
 /// A language other than the fallback. The library embeds it, but the page and the npm package do not.
 macro_rules! language {
     ($code:literal, $name:literal) => {
-        LanguageSource {
+        Language {
             code: $code,
             name: $name,
             embedded_wording: if cfg!(all(feature = "page", target_arch = "wasm32")) { None } else { embed!($code) },
@@ -80,15 +92,15 @@ macro_rules! language {
 }
 
 /// The languages of the page. The first is the fallback.
-pub(super) static LANGUAGES: &[LanguageSource] =
-    &[LanguageSource { code: "en", name: "English", embedded_wording: embed!("en") }, language!("zh", "中文")];
+pub static LANGUAGES: &[Language] =
+    &[Language { code: "en", name: "English", embedded_wording: embed!("en") }, language!("zh", "中文")];
 
 const FALLBACK_INDEX: usize = 0;
 
 static DOWNLOADED: [OnceLock<Wording>; LANGUAGES.len()] = [const { OnceLock::new() }; LANGUAGES.len()];
 
-/// The code of a pseudo-language for output that programs read. Its wording is frozen in `package.ftl`.
-pub(super) const PACKAGE: &str = "package";
+/// The bundle of a pseudo-language for output that programs read. Its wording is frozen in `package.ftl`.
+pub(super) const PACKAGE_INDEX: usize = LANGUAGES.len();
 
 /// The number of bundles: one for each language, then the package's.
 pub(super) const BUNDLE_COUNT: usize = LANGUAGES.len() + 1;
@@ -99,23 +111,24 @@ const MARKERS: RangeInclusive<char> = '\u{e000}'..='\u{e0ff}';
 /// Encloses the `key:text` of a glossary term.
 const GLOSSARY_MARKER: char = '\u{e100}';
 
-/// Formats a message as a [`Sentence`](crate::text::Sentence): `tr!("id", count = 3)` in the current language,
-/// `tr!(in language, "id", count = 3)` in another, or `tr!(for phrases, "id", count = 3)` under the rules of a run.
+/// Formats a message as a [`Sentence`](crate::text::Sentence): `tr!("id", count = 3)` in the current language, or
+/// `tr!(for phrases, "id", count = 3)` in the language and under the rules of some [`Phrases`].
+///
+/// A bare argument `node` is short for `node = node`. A `ReplicaId` or a `ReplicaSet` becomes a selectable name.
 #[doc(hidden)]
 #[macro_export]
 macro_rules! tr {
-    (for $phrases:expr, $id:expr $(, $name:ident = $value:expr)* $(,)?) => {
-        $phrases.format($id, &[$((stringify!($name), $crate::text::fluent::Argument::from($value))),*])
-    };
-    (in $language:expr, $id:expr $(, $name:ident = $value:expr)* $(,)?) => {
-        $crate::text::fluent::format(
-            $crate::text::Language::code($language),
-            $id,
-            &[$((stringify!($name), $crate::text::fluent::Argument::from($value))),*],
-        )
-    };
+    (@value $name:ident) => { $name };
+    (@value $name:ident $value:expr) => { $value };
+    (for $phrases:expr, $id:expr $(, $name:ident $(= $value:expr)?)* $(,)?) => {{
+        let phrases: $crate::text::Phrases = $phrases;
+        phrases.format($id, &[$((
+            stringify!($name),
+            $crate::text::fluent::IntoArgument::into_argument($crate::tr!(@value $name $($value)?), phrases),
+        )),*])
+    }};
     ($($message:tt)*) => {
-        $crate::tr!(in $crate::text::current_language().catalogue, $($message)*)
+        $crate::tr!(for $crate::text::Phrases::current(), $($message)*)
     };
 }
 
@@ -158,13 +171,32 @@ impl From<&str> for Argument {
     }
 }
 
-/// The position of a language's bundle, below [`BUNDLE_COUNT`].
-pub(super) fn bundle_index(code: &str) -> usize {
-    if code == PACKAGE {
-        LANGUAGES.len()
-    } else {
-        LANGUAGES.iter().position(|source| source.code == code).unwrap_or(FALLBACK_INDEX)
+/// A value that can be passed to a message. Nodes and clients are named in the message's language.
+pub trait IntoArgument {
+    fn into_argument(self, phrases: Phrases) -> Argument;
+}
+
+impl<T: Into<Argument>> IntoArgument for T {
+    fn into_argument(self, _: Phrases) -> Argument {
+        self.into()
     }
+}
+
+impl IntoArgument for ReplicaId {
+    fn into_argument(self, phrases: Phrases) -> Argument {
+        phrases.who(self).into()
+    }
+}
+
+impl IntoArgument for ReplicaSet {
+    fn into_argument(self, phrases: Phrases) -> Argument {
+        phrases.nodes(self).into()
+    }
+}
+
+/// The position of a language's bundle, or of the fallback's if the code is unknown.
+fn bundle_index(code: &str) -> usize {
+    LANGUAGES.iter().position(|language| language.code == code).unwrap_or(FALLBACK_INDEX)
 }
 
 fn wording(index: usize) -> Option<Wording> {
@@ -231,8 +263,8 @@ fn bundle(index: usize) -> &'static FluentBundle<FluentResource> {
 
 /// Formats a message in a language, or in English if that lacks it. `suffixes` may select another version of the
 /// message, which is worded for a run with changed rules.
-fn resolve(language_code: &str, suffixes: Suffixes, id: &str, arguments: Option<&FluentArgs<'_>>) -> Cow<'static, str> {
-    let text = [bundle_index(language_code), FALLBACK_INDEX].into_iter().map(bundle).find_map(|bundle| {
+fn resolve(bundle_index: usize, suffixes: Suffixes, id: &str, arguments: Option<&FluentArgs<'_>>) -> Cow<'static, str> {
+    let text = [bundle_index, FALLBACK_INDEX].into_iter().map(bundle).find_map(|bundle| {
         let mut errors = Vec::new();
         let changed_id = suffixes.counterpart(id, |id| bundle.has_message(id));
         let text = bundle.format_pattern(
@@ -247,12 +279,11 @@ fn resolve(language_code: &str, suffixes: Suffixes, id: &str, arguments: Option<
     text.unwrap_or_else(|| id.to_owned().into())
 }
 
-/// The message `id`, which has no arguments, in the language `code`.
-#[must_use]
-pub fn constant(code: &str, id: &str) -> &'static str {
+/// The message `id`, which has no arguments.
+pub(super) fn constant(bundle_index: usize, id: &str) -> &'static str {
     // Fluent borrows a plain message from its file. Any other message is assembled, and stored here once.
     static ASSEMBLED: Mutex<BTreeSet<&'static str>> = Mutex::new(BTreeSet::new());
-    match resolve(code, Suffixes::STANDARD, id, None) {
+    match resolve(bundle_index, Suffixes::STANDARD, id, None) {
         Cow::Borrowed(text) => text,
         Cow::Owned(text) => {
             let mut assembled_texts = ASSEMBLED.lock().unwrap_or_else(PoisonError::into_inner);
@@ -263,14 +294,8 @@ pub fn constant(code: &str, id: &str) -> &'static str {
     }
 }
 
-/// Formats the message `id` in the language `code`.
-#[must_use]
-pub fn format(code: &str, id: &str, arguments: &[(&str, Argument)]) -> Sentence {
-    format_with_rules(code, Suffixes::STANDARD, id, arguments)
-}
-
-/// Like [`format()`], for a run whose protocol rules may have been changed.
-pub(super) fn format_with_rules(code: &str, suffixes: Suffixes, id: &str, arguments: &[(&str, Argument)]) -> Sentence {
+/// Formats the message `id`, or its counterpart for the changed rules that `suffixes` name.
+pub(super) fn format(bundle_index: usize, suffixes: Suffixes, id: &str, arguments: &[(&str, Argument)]) -> Sentence {
     let mut fluent_arguments = FluentArgs::new();
     for ((name, argument), marker) in arguments.iter().zip(MARKERS) {
         match argument {
@@ -278,14 +303,13 @@ pub(super) fn format_with_rules(code: &str, suffixes: Suffixes, id: &str, argume
             Argument::Text(_) => fluent_arguments.set(*name, marker.to_string()),
         }
     }
-    let text = resolve(code, suffixes, id, Some(&fluent_arguments));
+    let text = resolve(bundle_index, suffixes, id, Some(&fluent_arguments));
     // Glossary markers come in pairs, so every second section is a `key:text`, which becomes a link to the glossary.
     let sections = text.split(GLOSSARY_MARKER).enumerate().map(|(position, section)| match section.split_once(':') {
         Some((key, text))
             if position % 2 == 1
                 && let Some(term) = glossary_term(key) =>
         {
-            // `Art` is a term of art, that is, a glossary term.
             Part::Thing(Referent::Art(term), text.to_owned().into()).into()
         }
         _ => substitute(section, arguments),

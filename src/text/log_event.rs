@@ -1,8 +1,6 @@
 //! Describes one event from the logs of a real cluster in a localised sentence, such as a node's timeout or vote.
 
-use super::catalogue::selectable;
-use super::language::Language;
-use super::sentence::{Referent, Sentence};
+use super::{Phrases, Referent, Sentence, selectable};
 use crate::raft::{ReplicaId, ReplicaSet, RoleKind};
 use crate::tr;
 use crate::trace::{Event, EventKind, Kind, Note};
@@ -14,10 +12,10 @@ pub(crate) fn node(id: ReplicaId) -> Sentence {
 
 /// Describes an event. `term_word` is the protocol's word for a term.
 #[deny(clippy::wildcard_enum_match_arm)]
-pub(crate) fn describe(language: &dyn Language, term_word: &str, event: &Event) -> Sentence {
+pub(crate) fn describe(phrases: Phrases, term_word: &str, event: &Event) -> Sentence {
     // Formats a message with the event's node as `$node`, and any further arguments.
     macro_rules! event {
-        ($id:tt $($arguments:tt)*) => { tr!(in language, $id, node = node(event.node) $($arguments)*) };
+        ($id:tt $($arguments:tt)*) => { tr!(for phrases, $id, node = node(event.node) $($arguments)*) };
     }
     let term_name = |term: u32| format!("{term_word} {term}");
     let state = &event.now;
@@ -56,7 +54,7 @@ pub(crate) fn describe(language: &dyn Language, term_word: &str, event: &Event) 
             Note::ForcedNewCluster => event!("trace-event-forced"),
             Note::Pause { .. } => event!("trace-event-pause"),
             // The application has logged a change of leader, which is described like any other change of state.
-            Note::Announced => describe(language, term_word, &Event { what: EventKind::State, ..event.clone() }),
+            Note::Announced => describe(phrases, term_word, &Event { what: EventKind::State, ..event.clone() }),
             _ => unreachable!("the note has no sentence"),
         },
         // A message from a node to itself stands for its own vote or its own copy of the entries.

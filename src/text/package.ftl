@@ -17,7 +17,6 @@ name-entry-count = { $count ->
 name-list = { $list }, { $next }
 name-sentences = { $first } { $second }
 
-message-ok = ok
 message-not-leader = leads no more
 message-request = request
 message-committed = committed

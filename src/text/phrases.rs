@@ -1,73 +1,159 @@
-//! [`Phrases`] formats localised text about one run. It combines a language, the vocabulary of the run's protocol, and
-//! the rules that the user has changed, for which some messages have another wording.
+//! [`Phrases`] formats all localised text.
 //!
-//! This file has the selectable names of nodes, terms and entries, and a few shared sentences about elections.
+//! This file has the ways to get one, and the pieces that many sentences share: lists, the selectable names of nodes,
+//! terms and entries, and a few sentences about elections. The other methods are in `catalogue`.
 
-use super::catalogue::{Locale, rejection_reason, selectable, summarise_note};
 use super::changed_rules::Suffixes;
-use super::fluent::{Argument, format_with_rules};
-use super::language::Language;
-use super::sentence::{Referent, Sentence};
+use super::fluent::{self, Argument, PACKAGE_INDEX};
+use super::languages::current_index;
+use super::sentence::{Referent, Sentence, selectable};
 use super::terminology::Terminology;
-use crate::raft::{AnyNote, ReplicaSet};
-use crate::sim::Sim;
+use crate::raft::{Family, ReplicaId, ReplicaSet};
+use crate::sim::{Sim, TraceEvent, client_number};
 use crate::{label, tr};
 
-#[derive(Clone, Copy)]
-pub struct Phrases<'a> {
-    pub language: &'a dyn Language,
-    pub terminology: &'a Terminology,
+/// A language, the protocol whose words to use, and the rules that the user has changed, under which some messages have
+/// another wording.
+///
+/// A language's own phrases describe the paper's Raft under its standard rules. Use [`for_run`](Self::for_run) for any
+/// text about a run.
+#[derive(Clone, Copy, Debug)]
+pub struct Phrases {
+    /// The index of the language's Fluent bundle.
+    bundle_index: u8,
+    family: Family,
     /// Selects the wording for the run's changed rules.
-    pub(super) suffixes: Suffixes,
+    suffixes: Suffixes,
 }
 
-impl<'a> Phrases<'a> {
-    pub fn of(language: &'a dyn Language, sim: &Sim) -> Self {
-        Self { language, terminology: language.words_of(sim), suffixes: Suffixes::of(&sim.settings().protocol) }
+/// English with frozen field keys, field values, message names and property names, for output that programs read.
+pub const STABLE: Phrases = Phrases::of_bundle(PACKAGE_INDEX);
+
+impl Phrases {
+    #[expect(clippy::cast_possible_truncation, reason = "there are few languages")]
+    pub(super) const fn of_bundle(index: usize) -> Self {
+        Self { bundle_index: index as u8, family: Family::PAPER, suffixes: Suffixes::STANDARD }
     }
 
-    /// For text about the unchanged protocol, such as an imported log.
-    pub const fn standard(language: &'a dyn Language, terminology: &'a Terminology) -> Self {
-        Self { language, terminology, suffixes: Suffixes::STANDARD }
+    /// The phrases of the current language.
+    pub fn current() -> Self {
+        Self::of_bundle(current_index())
     }
 
-    /// Implements `tr!(for phrases, ...)`.
+    /// The same language, for the protocol and the rules of a run.
+    #[must_use]
+    pub fn for_run(self, sim: &Sim) -> Self {
+        let protocol = &sim.settings().protocol;
+        Self { family: protocol.family(), suffixes: Suffixes::of(protocol), ..self }
+    }
+
+    /// Uses the words of this protocol, for text that has no simulated run, such as that about an imported log.
+    #[must_use]
+    pub const fn for_family(self, family: Family) -> Self {
+        Self { family, ..self }
+    }
+
+    /// Adapts the wording to the circumstances of the step with this trace, such as a timeout that the user forced.
+    #[must_use]
+    pub fn in_step(self, trace: &[TraceEvent]) -> Self {
+        Self { suffixes: self.suffixes.in_step(trace), ..self }
+    }
+
+    /// The code of the language.
+    pub fn code(self) -> &'static str {
+        fluent::LANGUAGES.get(self.bundle_index()).map_or("en", |language| language.code)
+    }
+
+    pub(super) const fn bundle_index(self) -> usize {
+        self.bundle_index as usize
+    }
+
+    /// The vocabulary of the protocol.
+    pub fn terminology(self) -> &'static Terminology {
+        self.terminology_of(self.family)
+    }
+
+    /// Implements [`tr!`].
     pub fn format(self, id: &str, arguments: &[(&str, Argument)]) -> Sentence {
-        format_with_rules(self.language.code(), self.suffixes, id, arguments)
+        fluent::format(self.bundle_index(), self.suffixes, id, arguments)
     }
 
-    /// A few words on a note that is particular to its protocol, such as "Appended up to entry 3."
-    pub(crate) fn summarise_note(self, note: AnyNote) -> Option<Sentence> {
-        summarise_note(Locale { code: self.language.code(), suffixes: self.suffixes }, self.terminology, note)
+    /// A message that has no arguments, and the same wording under all rules.
+    pub fn label(self, id: &str) -> &'static str {
+        fluent::constant(self.bundle_index(), id)
     }
 
-    /// The clause that says why a node rejected a request, such as "it is not the leader of term 2".
-    pub(crate) fn rejection_reason(self, error: crate::raft::RequestError) -> Sentence {
-        rejection_reason(Locale { code: self.language.code(), suffixes: self.suffixes }, self.terminology, error)
+    /// The name of a node or a client: `node 3` or `client 1`.
+    pub fn who(self, id: ReplicaId) -> Sentence {
+        client_number(id).map_or_else(|| self.node(id), |client| self.client(client))
+    }
+
+    pub(super) fn node(self, id: ReplicaId) -> Sentence {
+        self.nodes(ReplicaSet::only(id))
     }
 
     /// Names a set of nodes, as in "nodes 1, 2 and 3".
     pub fn nodes(self, nodes: ReplicaSet) -> Sentence {
-        let mut numbers: Vec<String> = nodes.iter().map(|id| id.to_string()).collect();
-        let last_number = numbers.pop();
-        let other_numbers =
-            numbers.into_iter().reduce(|list, next| label!(for self, "name-list", list = list, next = next));
-        let text = match (other_numbers, last_number) {
-            (_, None) => label!(for self, "name-no-node"),
-            (None, Some(number)) => label!(for self, "name-node", number = number),
-            (Some(others), Some(last)) => label!(for self, "name-nodes", others = others, last = last),
+        let numbers: Vec<String> = nodes.iter().map(|id| id.to_string()).collect();
+        let text = match numbers.as_slice() {
+            [] => return tr!(for self, "name-no-node"),
+            [number] => label!(for self, "name-node", number = number.as_str()),
+            [others @ .., last] => {
+                label!(for self, "name-nodes", others = self.list(others.iter().cloned()), last = last.as_str())
+            }
         };
         selectable(Referent::Nodes(nodes), text)
     }
 
-    pub fn term(self, term: u32) -> Sentence {
-        selectable(Referent::Term(term), format!("{} {term}", self.terminology.epoch))
+    /// `client` counts from 0.
+    pub(super) fn client(self, client: u8) -> Sentence {
+        selectable(Referent::Client(client), label!(for self, "name-client", number = client + 1))
     }
 
-    /// Names the entry at an offset. Offset 4 is `entry 5` in Raft, and `record 4` in KRaft.
+    pub fn term(self, term: u32) -> Sentence {
+        selectable(Referent::Term(term), self.numbered(self.terminology().epoch, term.into()))
+    }
+
+    /// Names the entry at an offset. Offset 4 is `entry 5` in Raft, which counts from 1, and `record 4` in KRaft.
     pub fn entry(self, offset: u64) -> Sentence {
-        let name = format!("{} {}", self.terminology.entry, self.terminology.number(offset));
-        selectable(Referent::Entry(offset), name)
+        let terminology = self.terminology();
+        selectable(Referent::Entry(offset), self.numbered(terminology.entry, terminology.number(offset)))
+    }
+
+    /// Names a position in the log. Offset 4 is `index 5` in Raft, and `offset 4` in KRaft.
+    pub(super) fn index(self, offset: u64) -> Sentence {
+        let terminology = self.terminology();
+        selectable(Referent::Entry(offset), self.numbered(terminology.place, terminology.number(offset)))
+    }
+
+    pub(super) fn numbered(self, noun: &str, number: u64) -> String {
+        label!(for self, "name-numbered", noun, number)
+    }
+
+    /// A number of entries: `4 entries`, or `4 records` in KRaft. `pulls` identifies KRaft, whose followers fetch.
+    pub(super) fn entries(self, count: impl Into<u64>) -> String {
+        let count: u64 = count.into();
+        if self.terminology().pulls {
+            label!(for self, "name-record-count", count)
+        } else {
+            label!(for self, "name-entry-count", count)
+        }
+    }
+
+    pub(super) fn list(self, items: impl IntoIterator<Item = impl Into<Sentence>>) -> Sentence {
+        let items = items.into_iter().map(Into::<Sentence>::into);
+        items.reduce(|list, next| tr!(for self, "name-list", list, next)).unwrap_or_default()
+    }
+
+    /// Joins sentences into a paragraph, and skips empty ones. The result cites the first source that any of them cites.
+    pub fn join(self, sentences: impl IntoIterator<Item = Sentence>) -> Sentence {
+        let sentences = sentences.into_iter().filter(|sentence| !sentence.is_empty());
+        sentences.reduce(|first, second| tr!(for self, "name-sentences", first, second)).unwrap_or_default()
+    }
+
+    /// Joins two sentences of plain text.
+    pub fn join_texts(self, first: &str, second: &str) -> String {
+        label!(for self, "name-sentences", first, second)
     }
 
     /// A message whose only arguments are `$nodes` and their `$count`.
@@ -89,16 +175,8 @@ impl<'a> Phrases<'a> {
         }
     }
 
-    /// Joins sentences into a paragraph, and skips empty ones.
-    pub fn join(self, sentences: impl IntoIterator<Item = Sentence>) -> Sentence {
-        let non_empty_sentences = sentences.into_iter().filter(|sentence| !sentence.is_empty());
-        non_empty_sentences
-            .reduce(|first, second| tr!(for self, "answer-join", first = first, second = second))
-            .unwrap_or_default()
-    }
-
     /// The headline during a pre-vote, in which the leading candidate has `votes`.
-    pub fn pre_vote(self, candidates: ReplicaSet, votes: u32, _votes_needed: u32) -> Sentence {
+    pub fn pre_vote(self, candidates: ReplicaSet, votes: u32) -> Sentence {
         if candidates.len() > 1 {
             return self.about_nodes("headline-pre-votes", candidates);
         }
@@ -117,7 +195,7 @@ impl<'a> Phrases<'a> {
         (ahead_term, _): (u32, u64),
     ) -> Sentence {
         let message_id = if term < ahead_term { "answer-last-term-lower" } else { "answer-log-shorter" };
-        let (nodes, term_word) = (self.nodes(nodes_ahead), self.terminology.epoch);
+        let (nodes, term_word) = (self.nodes(nodes_ahead), self.terminology().epoch);
         tr!(for self, message_id, nodes = nodes, word = term_word, term = term, length = length).by("Raft §5.4.1")
     }
 

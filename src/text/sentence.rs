@@ -165,6 +165,11 @@ impl Sentence {
     }
 }
 
+/// Text that selects `referent` when it is clicked.
+pub(super) fn selectable(referent: Referent, text: String) -> Sentence {
+    Part::Thing(referent, text.into()).into()
+}
+
 /// Capitalises the first letter.
 #[must_use]
 pub fn capital(text: &str) -> String {

@@ -1,7 +1,8 @@
 //! Text that the npm package and the `raftwerk` command print for other programs, and that therefore never changes. It
-//! is formatted in [`PACKAGE`], a pseudo-language with frozen English wording.
+//! is formatted with [`STABLE`], a pseudo-language with frozen English wording.
 
-use super::fluent::{PACKAGE, format};
+use super::STABLE;
+use crate::label;
 use crate::trace::Import;
 
 /// The title of one section of an imported log, such as a test case. A section without a title is numbered. If it
@@ -9,12 +10,12 @@ use crate::trace::Import;
 #[must_use]
 pub fn stable_section_title(import: &Import, section_index: usize) -> String {
     let title = match import.sections[section_index].title.as_str() {
-        "" => format(PACKAGE, "trace-section", &[("number", (section_index + 1).into())]).plain(&[]),
+        "" => label!(for STABLE, "trace-section", number = section_index + 1),
         title => title.to_owned(),
     };
     match import.sections[section_index].restart {
         Some(restart) => {
-            format!("{title}, {}", format(PACKAGE, &format!("trace-restart-{}", restart.code()), &[]).plain(&[]))
+            format!("{title}, {}", label!(for STABLE, &format!("trace-restart-{}", restart.code())))
         }
         None => title,
     }

@@ -2,7 +2,7 @@
 //!
 //! Each lesson's script is played with many seeds. A seed with which all of its claims (`script::claim`) hold
 //! becomes a variant: another run for the same text. The runs of all lessons go into one file, and the text into
-//! one per language (`TONGUES` lists the languages).
+//! one per language (`LANGUAGES` lists the languages).
 //!
 //! A *beat* ties one sentence of a chapter to the moment of the run that it describes.
 
@@ -18,7 +18,7 @@ use raftwerk::lesson::challenge::Challenge;
 use raftwerk::lesson::file::{ChapterEntry, LessonEntry, VariantEntry};
 use raftwerk::lesson::{Successor, replay};
 use raftwerk::session::Session;
-use raftwerk::text::TONGUES;
+use raftwerk::text::{LANGUAGES, Language};
 use serde::Serialize;
 use std::collections::BTreeMap;
 
@@ -201,7 +201,7 @@ fn generate_all(english_texts: &BTreeMap<String, LessonText>) -> Result<Vec<Gene
     all_or_errors(lessons.chain(scenarios::ALL.map(|name| Ok(generate_scenario(name)))))
 }
 
-fn lesson_text(folder: &str, plan: &LessonPlan, language: &str) -> Result<LessonText, String> {
+fn lesson_text(folder: &str, plan: &LessonPlan, language: &Language) -> Result<LessonText, String> {
     let successor = plan.successor.map(|name| {
         let title = text::lesson(&name.replace('-', "_"), language)?.title;
         Ok::<_, String>(Successor { name: name.to_owned(), title })
@@ -209,7 +209,7 @@ fn lesson_text(folder: &str, plan: &LessonPlan, language: &str) -> Result<Lesson
     Ok(LessonText { successor: successor.transpose()?, ..text::lesson(folder, language)? })
 }
 
-fn texts(language: &str) -> Result<BTreeMap<String, LessonText>, String> {
+fn texts(language: &Language) -> Result<BTreeMap<String, LessonText>, String> {
     let lessons =
         lessons::ALL.iter().map(|(folder, plan)| Ok((lesson_id(folder), lesson_text(folder, plan, language)?)));
     Ok(all_or_errors(lessons)?.into_iter().chain(text::scenarios(language)?).collect())
@@ -229,10 +229,11 @@ fn pretty_json(value: &impl Serialize) -> String {
 /// A line for each lesson whose script, challenge or text is faulty.
 pub fn lessons() -> Result<Vec<(String, String)>, String> {
     let mut files = Vec::new();
-    for language in TONGUES.iter().map(|language| language.code) {
-        files.push((format!("lessons/{language}.json"), pretty_json(&texts(language)?)));
+    for language in LANGUAGES {
+        files.push((format!("lessons/{}.json", language.code), pretty_json(&texts(language)?)));
     }
-    let lessons = generate_all(&texts("en")?)?;
+    let english = &LANGUAGES[0];
+    let lessons = generate_all(&texts(english)?)?;
     let lessons_with_needs = lessons.iter().filter(|lesson| !lesson.screen_needs.is_empty());
     let screen_needs: BTreeMap<_, _> =
         lessons_with_needs.map(|lesson| (&lesson.entry.name, &lesson.screen_needs)).collect();

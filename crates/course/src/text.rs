@@ -6,7 +6,7 @@
 use crate::files;
 use raftwerk::lesson::beat::sentences;
 use raftwerk::lesson::{OutlineLine, Successor};
-use raftwerk::text::fluent::constant;
+use raftwerk::text::Language;
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
@@ -174,8 +174,8 @@ pub struct ChapterText {
 }
 
 /// Chinese has no space between sentences.
-fn sentence_separator(language: &str) -> &'static str {
-    if language == "zh" { "" } else { " " }
+fn sentence_separator(language: &Language) -> &'static str {
+    if language.code == "zh" { "" } else { " " }
 }
 
 /// A beat's text without its markup, and its marked phrase.
@@ -223,7 +223,7 @@ impl Prose {
 }
 
 impl WrittenChapter {
-    fn convert(self, language: &str) -> Result<ChapterText, String> {
+    fn convert(self, language: &Language) -> Result<ChapterText, String> {
         let Self { says, asks, choices, wrong, shows, mut then, rule, button, why, exercise } = self;
         let beats = says.beats().iter().chain(shows.iter().flat_map(Prose::beats));
         let beat_defines_term = beats.map(|sentence| sentence.contains('[')).collect();
@@ -233,8 +233,8 @@ impl WrittenChapter {
         if let Some(rule) = rule {
             // “Rule: …” is appended to the chapter's last text: the explanation, or else the opening.
             let last_text = then.as_mut().unwrap_or(&mut says);
-            *last_text =
-                [last_text.as_str(), constant(language, "lessons-rule"), &rule].join(sentence_separator(language));
+            *last_text = [last_text.as_str(), language.phrases().label("lessons-rule"), &rule]
+                .join(sentence_separator(language));
         }
         let order = choice_order(&choices)?;
         let (choices, corrections): (Vec<_>, Vec<_>) =
@@ -259,7 +259,7 @@ impl WrittenChapter {
 }
 
 impl WrittenLesson {
-    fn convert(self, language: &str) -> Result<LessonText, String> {
+    fn convert(self, language: &Language) -> Result<LessonText, String> {
         let Self { title, section, found_by, source, note_chapter, outline, chapter, challenge, answers } = self;
         if !chapter.keys().copied().eq(1..=chapter.len()) {
             return Err("number the chapters from 1, without a gap".to_owned());
@@ -288,20 +288,20 @@ impl WrittenLesson {
 /// for a missing translation, which only the release checks reject.
 fn read<W: DeserializeOwned, T>(
     folder: &str,
-    language: &str,
+    language: &Language,
     convert: impl FnOnce(W) -> Result<T, String>,
 ) -> Result<T, String> {
-    let [translation, english] = [language, "en"].map(|code| format!("crates/course/src/{folder}/{code}.toml"));
+    let [translation, english] = [language.code, "en"].map(|code| format!("crates/course/src/{folder}/{code}.toml"));
     let path = if files::exists(&translation) { translation } else { english };
     let written = toml::from_str(&files::read(&path)).map_err(|error| error.to_string());
     written.and_then(convert).map_err(|error| format!("{path}: {error}"))
 }
 
-pub fn lesson(folder: &str, language: &str) -> Result<LessonText, String> {
+pub fn lesson(folder: &str, language: &Language) -> Result<LessonText, String> {
     read(&format!("lessons/{folder}"), language, |written: WrittenLesson| written.convert(language))
 }
 
-pub fn scenarios(language: &str) -> Result<BTreeMap<String, LessonText>, String> {
+pub fn scenarios(language: &Language) -> Result<BTreeMap<String, LessonText>, String> {
     read("scenarios", language, |written_lessons: BTreeMap<String, WrittenLesson>| {
         written_lessons.into_iter().map(|(name, written)| Ok((name, written.convert(language)?))).collect()
     })

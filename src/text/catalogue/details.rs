@@ -1,16 +1,50 @@
-//! The localised names and values of the fields that the inspector shows for a node, a link or a message. [`Details`]
-//! describes each method.
+//! The localised names and values of the fields that the inspector shows for a node, a link or a message.
 
 use super::labels::short_names;
-use super::locale::Localized;
 use crate::raft::{Payload, Value};
 use crate::says;
 use crate::sim::ReplyStatus;
 use crate::text::keys::key_name;
-use crate::text::{Details, Field, Labels, PageTexts, Sentence, Terminology};
+use crate::text::{Phrases, Sentence};
+use crate::{label, tr};
 
-impl<L: Localized> Details for L {
-    fn field(&self, field: Field) -> &'static str {
+/// A field that the simulation adds to those of the protocol.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Field {
+    /// Whether a node is paused.
+    Paused,
+    /// The rate of a node's clock.
+    Clock,
+    /// Whether a link is up.
+    State,
+    /// The number of messages in flight on a link.
+    InFlight,
+    /// A link's minimum latency.
+    ShortestLatency,
+    /// A link's maximum latency.
+    LongestLatency,
+    /// A link's loss rate.
+    Lost,
+    /// A link's duplication rate.
+    Doubled,
+    /// A link's reordering rate.
+    Reordered,
+    /// The number of the request in a client's message.
+    Request,
+    /// The attempt number of a client's message.
+    Attempt,
+    /// The write that a client's message requests.
+    Sets,
+    /// The result in a response to a client.
+    Says,
+    /// The delivery status of a message.
+    Fate,
+    /// The name by which commands refer to a message.
+    Name,
+}
+
+impl Phrases {
+    pub fn field(self, field: Field) -> &'static str {
         match field {
             Field::Paused => self.label("field-paused"),
             Field::Clock => self.label("field-clock-rate"),
@@ -31,7 +65,7 @@ impl<L: Localized> Details for L {
     }
 
     /// Translates the name that the engine gives a field. Identifiers such as `nextIndex` stay as they are.
-    fn protocol_field(&self, name: &'static str) -> &'static str {
+    pub fn protocol_field(self, name: &'static str) -> &'static str {
         match name {
             "applied to" => self.label("field-applied-up-to"),
             "catching up" => self.label("field-catching-up"),
@@ -70,34 +104,35 @@ impl<L: Localized> Details for L {
         }
     }
 
-    fn value(&self, terminology: &Terminology, value: Value) -> Sentence {
+    /// The text for the value of a field.
+    pub fn value(self, value: Value) -> Sentence {
         match value {
             Value::Number(number) => number.into(),
             Value::Signed(number) => number.to_string().into(),
-            Value::Node(None) | Value::Records(None) => say!(self, "value-none"),
-            Value::Node(Some(id)) => self.locale().node(id),
-            Value::Nodes(nodes) => short_names(self.locale(), nodes.iter()),
-            Value::Ranked(nodes) => short_names(self.locale(), nodes.into_iter()),
-            Value::Yes(true) => say!(self, "value-yes"),
-            Value::Yes(false) => say!(self, "value-no"),
+            Value::Node(None) | Value::Records(None) => tr!(for self, "value-none"),
+            Value::Node(Some(id)) => self.node(id),
+            Value::Nodes(nodes) => short_names(self, nodes.iter()),
+            Value::Ranked(nodes) => short_names(self, nodes.into_iter()),
+            Value::Yes(true) => tr!(for self, "value-yes"),
+            Value::Yes(false) => tr!(for self, "value-no"),
             Value::Word(word) => word.into(),
             // The state machine's contents: `x = 1, y = 7`.
             Value::Map(map) => {
-                let pairs = self.locale().list(map.iter().map(|(key, value)| self.write(*key, *value)));
-                if pairs.is_empty() { say!(self, "value-empty") } else { pairs }
+                let pairs = self.list(map.iter().map(|(key, value)| self.write(*key, *value)));
+                if pairs.is_empty() { tr!(for self, "value-empty") } else { pairs }
             }
             // The last leader change of which the state machine was notified.
-            Value::Told(None) => say!(self, "value-not-notified"),
-            Value::Told(Some((epoch, leader))) => self.told(terminology, epoch, leader),
+            Value::Told(None) => tr!(for self, "value-not-notified"),
+            Value::Told(Some((epoch, leader))) => self.notified_leader(epoch, leader),
             Value::EpochEnd(end) => {
-                let epoch = self.locale().term(terminology, end.epoch);
-                say!(self, "value-epoch-end", epoch, offset = end.end_offset)
+                let epoch = self.term(end.epoch);
+                tr!(for self, "value-epoch-end", epoch, offset = end.end_offset)
             }
             // Each entry as position@term and its content: `4@2 x = 1; 5@2 y = 7`.
             Value::Records(Some(records)) => {
                 let entries = (records.base()..).zip(records.entries());
                 let entries = entries.map(|(offset, entry)| {
-                    says!("{}@{} {}", terminology.number(offset), entry.epoch, self.payload(entry.payload))
+                    says!("{}@{} {}", self.terminology().number(offset), entry.epoch, self.payload(entry.payload))
                 });
                 entries.reduce(|joined_text, next| says!("{}; {}", joined_text, next)).unwrap_or_default()
             }
@@ -106,7 +141,7 @@ impl<L: Localized> Details for L {
 
     /// Abbreviates an entry for a cell of the log table: `LC` is a leader change, `V` a set of voters, and `kv1` the
     /// upgrade to `kraft.version` 1.
-    fn short_payload(&self, payload: Payload) -> String {
+    pub fn short_payload(self, payload: Payload) -> String {
         match payload {
             Payload::LeaderChange { .. } => "LC".to_owned(),
             Payload::NoOp => "nop".to_owned(),
@@ -119,25 +154,29 @@ impl<L: Localized> Details for L {
         }
     }
 
-    fn offset(&self, offset: Option<u64>) -> String {
+    /// The text for an offset, which may be unknown.
+    pub fn offset(self, offset: Option<u64>) -> String {
         offset.map_or_else(|| self.label("value-unknown").into(), |offset| offset.to_string())
     }
 
     /// How long ago a node was last heard from.
-    fn heard(&self, ago_ms: Option<u64>) -> String {
-        ago_ms.map_or_else(|| self.label("label-never").into(), |ms| text!(self, "label-ago", ms))
+    pub fn last_contact(self, ago_ms: Option<u64>) -> String {
+        ago_ms.map_or_else(|| self.label("label-never").into(), |ms| label!(for self, "label-ago", ms))
     }
 
     /// The text that explains that a node is paused.
-    fn is_paused(&self) -> &'static str {
+    pub fn paused_text(self) -> &'static str {
         self.label("value-paused")
     }
 
-    fn clock(&self, rate_ppm: u32) -> String {
-        text!(self, "value-clock-rate", rate = self.percent(rate_ppm))
+    /// Describes the rate of a clock.
+    pub fn clock(self, rate_ppm: u32) -> String {
+        label!(for self, "value-clock-rate", rate = self.percent(rate_ppm))
     }
 
-    fn link_state(&self, is_blocked: bool, is_partitioned: bool) -> &'static str {
+    /// Describes the state of a link. `is_cut` means that this one link has been disconnected, and `is_blocked` that it
+    /// is either cut or crosses a partition.
+    pub fn link_state(self, is_blocked: bool, is_partitioned: bool) -> &'static str {
         match (is_blocked, is_partitioned) {
             (true, _) => self.label("link-state-blocked"),
             (false, true) => self.label("link-state-partitioned"),
@@ -145,24 +184,25 @@ impl<L: Localized> Details for L {
         }
     }
 
-    fn lost(&self) -> &'static str {
+    /// Reports that a message was lost.
+    pub fn lost_text(self) -> &'static str {
         self.label("link-state-lost-in-transit")
     }
 
     /// Describes a node's response to a client.
-    fn reply(&self, terminology: &Terminology, status: ReplyStatus) -> Sentence {
+    pub fn reply(self, status: ReplyStatus) -> Sentence {
         match status {
             ReplyStatus::Committed { offset } => {
-                say!(self, "result-committed", offset = self.locale().index(terminology, offset))
+                tr!(for self, "result-committed", offset = self.index( offset))
             }
-            ReplyStatus::Declined { leader: Some(leader) } => say!(self, "result-redirect", leader),
-            ReplyStatus::Declined { leader: None } => say!(self, "result-no-leader"),
-            ReplyStatus::Full => say!(self, "result-full"),
-            ReplyStatus::OUTCOME_UNKNOWN => say!(self, "result-unknown"),
-            ReplyStatus::Answered { value: Some(value), .. } => say!(self, "result-value", value),
-            ReplyStatus::Answered { value: None, .. } => say!(self, "result-no-value"),
-            ReplyStatus::HandsOver { to } => say!(self, "result-transferring", to),
-            ReplyStatus::Expired => say!(self, "result-expired"),
+            ReplyStatus::Declined { leader: Some(leader) } => tr!(for self, "result-redirect", leader),
+            ReplyStatus::Declined { leader: None } => tr!(for self, "result-no-leader"),
+            ReplyStatus::Full => tr!(for self, "result-full"),
+            ReplyStatus::OUTCOME_UNKNOWN => tr!(for self, "result-unknown"),
+            ReplyStatus::Answered { value: Some(value), .. } => tr!(for self, "result-value", value),
+            ReplyStatus::Answered { value: None, .. } => tr!(for self, "result-no-value"),
+            ReplyStatus::HandsOver { to } => tr!(for self, "result-transferring", to),
+            ReplyStatus::Expired => tr!(for self, "result-expired"),
         }
     }
 }

@@ -1,29 +1,12 @@
-//! Implements [`Language`] and its supertraits once, for all languages.
+//! The methods of [`Phrases`] for the events of a run and for the page's interface, in one file for each subject.
 //!
 //! The code chooses a Fluent message, its arguments, and the source that it cites; the wording is in
 //! `locales/<language>/*.ftl`. This file forwards what depends on the protocol to `classic` (the paper's Raft) or
 //! `kraft`.
 
-/// Formats a message as a [`Sentence`]: `say!(locale, "id", node, count = 3)`. A bare `node` is short for `node =
-/// node`, so the variable's name must match the Fluent argument.
-macro_rules! say {
-    (@value $name:ident) => { $name };
-    (@value $name:ident $value:expr) => { $value };
-    ($locale:expr, $id:literal $(, $name:ident $(= $value:expr)?)* $(,)?) => {{
-        let locale = $locale.locale();
-        $crate::text::fluent::format_with_rules(locale.code, locale.suffixes, $id, &[
-            $((stringify!($name), locale.argument(say!(@value $name $($value)?)))),*
-        ])
-    }};
-}
-
-/// Like `say!`, but returns a `String`.
-macro_rules! text {
-    ($($message:tt)*) => { say!($($message)*).plain(&[]) };
-}
-
 mod answers;
 mod classic;
+mod clients;
 mod commands;
 mod details;
 mod events;
@@ -31,33 +14,29 @@ mod glossary;
 mod kraft;
 mod labels;
 mod legend;
-mod locale;
 mod narration;
 mod notices;
 mod page;
+mod quiz;
+mod search;
 mod settings;
 mod shared;
-mod tables;
 
-pub(super) use events::{describe_step, rejection_reason};
-pub(crate) use locale::{Locale, Localized, selectable};
+pub use details::Field;
+pub use narration::ChangeContext;
 
-use super::{Language, Sentence, Terminology, fluent};
-use crate::raft::{AnyKind, AnyNote, Either, Family, MessageSummary, ReplicaId};
+use super::{Phrases, Sentence, Terminology, fluent};
+use crate::explain::Explanation;
+use crate::raft::{AnyKind, AnyNote, Either, Family, MessageSummary, ReplicaId, RoleKind};
 use std::sync::OnceLock;
 
-impl<L: Localized> Language for L {
-    fn code(&self) -> &'static str {
-        self.locale().code
-    }
-
-    /// A protocol's vocabulary, which is built once per language.
-    fn words(&self, family: Family) -> &'static Terminology {
+impl Phrases {
+    /// The vocabulary of a protocol, such as “term” or “epoch”. It is built once per language.
+    pub fn terminology_of(self, family: Family) -> &'static Terminology {
         static TERMINOLOGIES: [OnceLock<[Terminology; 2]>; fluent::BUNDLE_COUNT] =
             [const { OnceLock::new() }; fluent::BUNDLE_COUNT];
-        let locale = self.locale();
-        let [kraft, classic] = TERMINOLOGIES[fluent::bundle_index(locale.code)]
-            .get_or_init(|| [kraft::terminology(locale), classic::terminology(locale)]);
+        let [kraft, classic] =
+            TERMINOLOGIES[self.bundle_index()].get_or_init(|| [kraft::terminology(self), classic::terminology(self)]);
         match family {
             Family::KRaft => kraft,
             Family::Classic => classic,
@@ -65,52 +44,50 @@ impl<L: Localized> Language for L {
     }
 
     /// The name of a network message in lists.
-    fn message(&self, summary: &MessageSummary<AnyKind>) -> String {
+    pub fn message_name(self, summary: &MessageSummary<AnyKind>) -> String {
         let MessageSummary { kind, epoch, verdict, entries } = *summary;
         match kind {
-            Either::KRaft(kind) => kraft::message_name(
-                self.locale(),
-                self.words(Family::KRaft),
-                &MessageSummary { kind, epoch, verdict, entries },
-            ),
+            Either::KRaft(kind) => {
+                kraft::message_name(self.for_family(Family::KRaft), &MessageSummary { kind, epoch, verdict, entries })
+            }
             Either::Classic(kind) => classic::message_name(
-                self.locale(),
-                self.words(Family::Classic),
+                self.for_family(Family::Classic),
                 &MessageSummary { kind, epoch, verdict, entries },
             ),
+        }
+    }
+
+    /// Describes one action or decision of a node, and its reason.
+    pub fn note(self, node: ReplicaId, note: &AnyNote) -> Sentence {
+        match note {
+            Either::KRaft(note) => kraft::notes::describe(self.for_family(Family::KRaft), node, note),
+            Either::Classic(note) => classic::notes::describe(self.for_family(Family::Classic), node, note),
+        }
+        .capital()
+    }
+
+    /// A few words on a note that is particular to its protocol, such as "Appended up to entry 3."
+    pub fn summarise_note(self, note: AnyNote) -> Option<Sentence> {
+        match note {
+            Either::KRaft(note) => kraft::tasks::summarise(self, note),
+            Either::Classic(note) => classic::tasks::summarise(self, note),
         }
     }
 
     /// The protocol's rule behind something that a node did.
-    fn rule_of(&self, note: &AnyNote) -> &'static str {
+    pub fn rule_of(self, note: &AnyNote) -> &'static str {
         match note {
-            Either::KRaft(note) => kraft::rules::explain(self.locale(), note),
-            Either::Classic(note) => classic::rules::explain(self.locale(), note),
+            Either::KRaft(note) => kraft::rules::explain(self, note),
+            Either::Classic(note) => classic::rules::explain(self, note),
         }
     }
-}
 
-/// The label of a network message while it is in flight in the cluster view.
-fn message_label(locale: Locale, summary: &MessageSummary<AnyKind>) -> &'static str {
-    let MessageSummary { kind, epoch, verdict, entries } = *summary;
-    match kind {
-        Either::KRaft(kind) => kraft::flight_label(locale, &MessageSummary { kind, epoch, verdict, entries }),
-        Either::Classic(kind) => classic::flight_label(locale, &MessageSummary { kind, epoch, verdict, entries }),
-    }
-}
-
-/// Describes something that a node did, and its reason.
-fn describe_note(locale: Locale, node: ReplicaId, note: &AnyNote) -> Sentence {
-    match note {
-        Either::KRaft(note) => kraft::notes::describe(locale, locale.words(Family::KRaft), node, note),
-        Either::Classic(note) => classic::notes::describe(locale, locale.words(Family::Classic), node, note),
-    }
-    .capital()
-}
-
-pub(super) fn summarise_note(locale: Locale, terminology: &Terminology, note: AnyNote) -> Option<Sentence> {
-    match note {
-        Either::KRaft(note) => kraft::tasks::summarise(locale, terminology, note),
-        Either::Classic(note) => classic::tasks::summarise(locale, terminology, note),
+    /// The rule that a step followed; `None` if the step decided nothing.
+    pub fn rule(self, explanation: &Explanation) -> Option<&'static str> {
+        // `why` is the step's cause and `then` its effect. The effect's rule is preferred, except after an election,
+        // which matters more than the new leader's first entry.
+        let election =
+            explanation.why.filter(|(_, note)| note.role_change().is_some_and(|change| change.to == RoleKind::Leader));
+        election.or(explanation.then).or(explanation.why).map(|(_, note)| self.rule_of(&note))
     }
 }

@@ -2,12 +2,12 @@
 
 use super::challenges::lessons;
 use raftwerk::lesson::{Answer, Lesson};
-use raftwerk::text::TONGUES;
+use raftwerk::text::LANGUAGES;
 use std::collections::BTreeSet;
 
 #[test]
 fn every_answer_has_a_chapter_and_a_question_of_its_own() {
-    for language in &TONGUES {
+    for language in LANGUAGES {
         let mut seen = BTreeSet::new();
         for lesson in lessons(language.code) {
             for Answer { chapter, questions, answer } in lesson.answers {
@@ -32,7 +32,7 @@ fn every_answer_has_a_chapter_and_a_question_of_its_own() {
 #[test]
 fn every_answer_has_a_counterpart_in_each_language() {
     let chapters = |lesson: &Lesson| lesson.answers.iter().map(|it| it.chapter).collect::<Vec<_>>();
-    for language in &TONGUES {
+    for language in LANGUAGES {
         for (own, english) in lessons(language.code).iter().zip(&lessons("en")) {
             assert_eq!(chapters(own), chapters(english), "{}, {}", language.code, own.name);
         }

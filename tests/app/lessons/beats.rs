@@ -4,14 +4,13 @@ use super::challenges::lessons;
 use raftwerk::lesson::beat::Beat;
 use raftwerk::lesson::story::Activity;
 use raftwerk::lesson::{Chapter, Lesson, Question, Timing};
-use raftwerk::text::TONGUES;
-use raftwerk::text::fluent::constant;
+use raftwerk::text::{LANGUAGES, Language};
 
 const WORDS_MAX: usize = 25;
 
 #[test]
 fn every_beat_has_a_short_text_that_names_what_is_marked() {
-    for code in TONGUES.iter().map(|language| language.code) {
+    for language @ Language { code, .. } in LANGUAGES {
         let mut checked = 0;
         for lesson in lessons(code) {
             let chapters = lesson.chapters.iter().enumerate();
@@ -23,7 +22,7 @@ fn every_beat_has_a_short_text_that_names_what_is_marked() {
                     assert!(words.marked.is_empty() && words.shows.is_empty(), "{context}");
                     continue;
                 }
-                let prose = chapter.wording.says.split(constant(code, "lessons-rule")).next().unwrap();
+                let prose = chapter.wording.says.split(language.phrases().label("lessons-rule")).next().unwrap();
                 let [opening, answer] = [prose, &words.shows].map(|text| text.trim().lines().collect::<Vec<_>>());
                 assert_eq!([opening.len(), answer.len()], [beats.opening.len(), beats.answer.len()], "{context}");
                 assert_eq!(words.marked.len(), opening.len() + answer.len(), "{context}");

@@ -2,7 +2,7 @@
 
 use raftwerk::lesson::challenge::Outcome;
 use raftwerk::lesson::{Chapter, Course, Exercise, Lesson, LessonStart, StudentResponse};
-use raftwerk::text::TONGUES;
+use raftwerk::text::LANGUAGES;
 use raftwerk_course::files;
 
 pub fn lessons(code: &str) -> Vec<Lesson> {
@@ -34,7 +34,7 @@ fn with_every_seed_the_solution_succeeds_and_waiting_does_not() {
 
 #[test]
 fn every_challenge_has_its_text() {
-    for lesson in TONGUES.iter().flat_map(|language| lessons(language.code)) {
+    for lesson in LANGUAGES.iter().flat_map(|language| lessons(language.code)) {
         let (challenge, words) = (lesson.challenge.unwrap(), lesson.notes.challenge);
         let settings = if challenge.runs.len() > 1 { challenge.runs.len() } else { 0 };
         assert!(
@@ -50,7 +50,7 @@ fn every_challenge_has_its_text() {
 
 #[test]
 fn every_exercise_has_its_text_and_a_reason_for_each_way_to_fail() {
-    for lesson in TONGUES.iter().flat_map(|language| lessons(language.code)) {
+    for lesson in LANGUAGES.iter().flat_map(|language| lessons(language.code)) {
         for Chapter { exercise, follow_up, .. } in &lesson.chapters {
             let Some(Exercise { challenge, wording: words }) = exercise else { continue };
             let counts = (words.hints.len(), words.failures.len(), words.lacks.len());
@@ -82,7 +82,7 @@ fn every_outage_links_to_its_source_and_says_what_is_simplified() {
 
 #[test]
 fn exactly_the_wrong_answers_have_an_explanation_in_every_variant() {
-    let languages = TONGUES.iter().map(|language| lessons(language.code)).collect::<Vec<_>>();
+    let languages = LANGUAGES.iter().map(|language| lessons(language.code)).collect::<Vec<_>>();
     for (index, lesson) in lessons("en").into_iter().enumerate() {
         for variant in 0..lesson.variants.len() {
             let course = Course::new(&lesson, LessonStart { variant, ..LessonStart::default() }).unwrap();

@@ -4,7 +4,7 @@ use super::challenges::{is_written_in, lessons};
 use super::glossary::{reading_order, used_too_early};
 use raftwerk::lesson::Lesson;
 use raftwerk::lesson::path;
-use raftwerk::text::TONGUES;
+use raftwerk::text::LANGUAGES;
 
 pub fn course(code: &str) -> Vec<Lesson> {
     lessons(code).into_iter().filter(|lesson| lesson.topic == 0).collect()
@@ -60,7 +60,7 @@ fn the_course_uses_no_term_before_it_introduces_it() {
     ];
     let texts = |code| course(code).iter().flat_map(reading_order).collect::<Vec<_>>();
     let check = |code| used_too_early(code, &texts(code), &explained);
-    let errors: Vec<_> = TONGUES.iter().flat_map(|language| check(language.code)).collect();
+    let errors: Vec<_> = LANGUAGES.iter().flat_map(|language| check(language.code)).collect();
     assert!(errors.is_empty(), "{errors:#?}");
 }
 

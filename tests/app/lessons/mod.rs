@@ -15,7 +15,7 @@ use raftwerk::raft::ReplicaSet;
 use raftwerk::reports::text_columns;
 use raftwerk::scenario::Run;
 use raftwerk::session::Session;
-use raftwerk::text::TONGUES;
+use raftwerk::text::LANGUAGES;
 use raftwerk_course::{demos, files, generate};
 use std::collections::BTreeMap;
 
@@ -146,7 +146,7 @@ fn every_lesson_fits_its_text_and_can_be_completed() {
 
 #[test]
 fn every_lesson_is_translated() {
-    for language in &TONGUES {
+    for language in LANGUAGES {
         translated(language.code, &all_lessons(language.code), &all_lessons("en"));
     }
 }

@@ -2,8 +2,8 @@
 
 use fluent_syntax::ast::{Entry, Resource};
 use proc_macro2::{TokenStream, TokenTree};
-use raftwerk::text::TONGUES;
-use raftwerk::text::fluent::{Argument, format};
+use raftwerk::text::LANGUAGES;
+use raftwerk::text::fluent::Argument;
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -89,7 +89,7 @@ impl Code {
                 TokenTree::Ident(_) | TokenTree::Punct(_) => callee = token.to_string(),
                 TokenTree::Literal(_) => self.strings.extend(string(&[token])),
                 TokenTree::Group(group) => {
-                    if ["tr!", "label!", "say!", "text!", ".label", "label"].contains(&callee.as_str()) {
+                    if ["tr!", "label!", ".label", "label"].contains(&callee.as_str()) {
                         self.calls.extend(call(group.stream()));
                     }
                     let has_rules = group.stream().into_iter().next().is_some_and(|it| it.to_string() == "for");
@@ -153,7 +153,7 @@ fn a_message_with_a_counterpart_is_always_formatted_with_the_rules() {
 fn translations_have_the_same_messages_and_arguments() {
     let english = messages("locales/en");
     let mut errors = Vec::new();
-    for code in TONGUES.iter().skip(1).map(|language| language.code) {
+    for code in LANGUAGES.iter().skip(1).map(|language| language.code) {
         let translated = messages(&format!("locales/{code}"));
         for id in english.keys().chain(translated.keys()).collect::<BTreeSet<_>>() {
             let error = match (english.get(id), translated.get(id)) {
@@ -181,10 +181,10 @@ fn frozen_messages_override_existing_messages() {
 
 #[test]
 fn every_message_is_embedded_and_can_be_formatted() {
-    for language in &TONGUES {
+    for language in LANGUAGES {
         for (id, message) in messages(&format!("locales/{}", language.code)) {
             let values: Vec<_> = arguments(&message).into_iter().map(|name| (name, Argument::Number(2))).collect();
-            let sentence = format(language.code, &id, &values);
+            let sentence = language.phrases().format(&id, &values);
             assert_ne!(sentence.plain(&[]), id);
             let linked = sentence.parts.iter().filter(|part| matches!(part, raftwerk::text::Part::Thing(..)));
             assert_eq!(linked.count() > 0, message.contains("GLOSSARY("), "{}: {id}", language.code);

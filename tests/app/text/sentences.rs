@@ -5,11 +5,12 @@ use raftwerk::raft::{ClientResponse, Either, Family, ProtocolSettings, ReplicaId
 use raftwerk::reports::{FieldKind, settings_fields};
 use raftwerk::scenario::Run;
 use raftwerk::sim::CommandError;
-use raftwerk::text::{
-    Answers, Chinese, Details, English, Events, GlossaryTerm, Labels, Language, Part, Referent, STABLE, Sentence,
-    TONGUES,
-};
+use raftwerk::text::{GlossaryTerm, LANGUAGES, Part, Phrases, Referent, STABLE, Sentence};
 use raftwerk::tr;
+
+fn language(code: &str) -> Phrases {
+    LANGUAGES.iter().find(|language| language.code == code).unwrap().phrases()
+}
 
 fn glossary_links(sentence: &Sentence) -> Vec<(GlossaryTerm, &str)> {
     let links = sentence.parts.iter().filter_map(|part| match part {
@@ -22,9 +23,10 @@ fn glossary_links(sentence: &Sentence) -> Vec<(GlossaryTerm, &str)> {
 #[test]
 fn arguments_stay_text_and_nodes_stay_nodes() {
     let text = "{ $to }\u{e001}\u{e100}log:x\u{e100}";
-    let sentence = tr!(in &English, "rpc-from-to", rpc = text, from = English.who(ReplicaId(0)), to = u64::MAX);
+    let sentence =
+        tr!(for language("en"), "rpc-from-to", rpc = text, from = language("en").who(ReplicaId(0)), to = u64::MAX);
     assert_eq!(sentence.plain(&["S1".to_owned()]), format!("{text}, from S1 to 18446744073709551615"));
-    let error = English.cannot(&CommandError::IsUp(ReplicaId(1)));
+    let error = language("en").command_error(&CommandError::IsUp(ReplicaId(1)));
     assert_eq!(error.plain(&[]), "node 2 is running");
     assert_eq!(error.plain(&["S1", "S2"].map(str::to_owned)), "S2 is running");
 }
@@ -40,7 +42,7 @@ fn protocol_fields_in_prose_are_translated_and_keep_their_package_key() {
     let prose: Vec<_> = names.filter(|name| name.contains(' ')).collect();
     assert!(prose.len() > 20);
     for name in prose {
-        assert_ne!(Chinese.protocol_field(name), name);
+        assert_ne!(language("zh").protocol_field(name), name);
         assert_eq!(STABLE.protocol_field(name), name);
     }
 }
@@ -58,7 +60,7 @@ fn verbs_agree_with_the_number_of_nodes() {
             refused: none,
             need: 2,
         };
-        English.because(English.words(Family::Classic), Question::WhyNobodyElected, &answer).plain(&[])
+        language("en").because(Question::WhyNobodyElected, &answer).plain(&[])
     };
     let outlook = "No other node can get the required 2 votes.";
     assert_eq!(answer(ReplicaSet(0b1)), format!("Node 1 is the leader. {outlook} Node 1 is down or paused."));
@@ -71,27 +73,27 @@ fn verbs_agree_with_the_number_of_nodes() {
 #[test]
 fn terms_are_linked_where_they_first_appear() {
     let text = "The leader’s votes: a vote, a catalog, a log.";
-    let linked = English.with_arts(English.words(Family::Classic), &["A leader talks."], text);
+    let linked = language("en").link_glossary_terms(&["A leader talks."], text);
     assert_eq!(glossary_links(&linked), [(GlossaryTerm::Vote, "votes"), (GlossaryTerm::Log, "log")]);
     assert_eq!(linked.plain(&[]), text);
-    let linked = Chinese.with_arts(Chinese.words(Family::Classic), &["领导者"], "领导者的日志很长");
+    let linked = language("zh").link_glossary_terms(&["领导者"], "领导者的日志很长");
     assert_eq!(glossary_links(&linked), [(GlossaryTerm::Log, "日志")]);
 }
 
 #[test]
 fn a_redirect_is_not_explained_as_a_read() {
     let note = Either::Classic(classic::Note::Answered { answer: ClientResponse::NotLeader { leader: None } });
-    assert!(English.rule_of(&note).contains("redirects"));
+    assert!(language("en").rule_of(&note).contains("redirects"));
 }
 
 #[test]
 fn every_setting_option_and_rule_has_a_label_in_every_language() {
-    for (language, family) in TONGUES.iter().flat_map(|it| Family::ALL.map(|family| (it.catalogue, family))) {
+    for (language, family) in LANGUAGES.iter().flat_map(|it| Family::ALL.map(|family| (it.phrases(), family))) {
         for rule in ProtocolSettings::rules(family) {
-            assert!(!language.switch(rule).is_empty(), "{rule}");
+            assert!(!language.rule_label(rule).is_empty(), "{rule}");
         }
         for field in settings_fields(family) {
-            assert!(!language.setting(field.path).0.is_empty(), "{}", field.path);
+            assert!(!language.setting_label(field.path).0.is_empty(), "{}", field.path);
             if let FieldKind::Choice(get, set) = field.kind {
                 let is_option = |&index: &usize| {
                     let mut record = Run::of(family).try_into().unwrap();
@@ -99,7 +101,7 @@ fn every_setting_option_and_rule_has_a_label_in_every_language() {
                     get(&record) == Some(index)
                 };
                 assert_eq!(
-                    language.setting_choices(field.path).len(),
+                    language.setting_options(field.path).len(),
                     (0..10).filter(is_option).count(),
                     "{}",
                     field.path

@@ -24,12 +24,12 @@ fn wording(text: &str) -> String {
 /// `visited` has the messages whose fields are collected already.
 fn collect(session: &Session, visited: &mut Vec<EventName>, lines: &mut BTreeSet<String>) {
     let sim = session.sim();
-    let terminology = STABLE.words_of(sim);
+    let terminology = STABLE.for_run(sim).terminology();
     let mut add =
         |kind: &str, key: &str, value: &str| lines.insert(format!("{} {kind} | {key} | {value}", terminology.protocol));
     if session.position() == 0 {
         for property in Property::ALL {
-            add("property", &format!("{property:?}"), STABLE.property(terminology, property).0);
+            add("property", &format!("{property:?}"), STABLE.for_run(sim).property(property).0);
         }
     }
     let is_affected =
@@ -43,7 +43,7 @@ fn collect(session: &Session, visited: &mut Vec<EventName>, lines: &mut BTreeSet
             continue;
         }
         visited.push(name);
-        add("message", "text", &STABLE.message(&flight.message.summary()));
+        add("message", "text", &STABLE.message_name(&flight.message.summary()));
         for row in fields::in_flight_in(STABLE, session, sim, &name).unwrap().rows {
             add("message", row.name, &row.value);
         }

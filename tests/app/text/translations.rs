@@ -4,7 +4,7 @@
 //! so a text is still recognised after it is renamed, renumbered or moved to another file.
 
 use crate::text::locales;
-use raftwerk::text::TONGUES;
+use raftwerk::text::LANGUAGES;
 use raftwerk_course::files;
 use serde_json::Value;
 use std::collections::BTreeMap;
@@ -81,7 +81,7 @@ fn next_record<'a>(old_record: &str, english: &'a Texts, translated: &Texts) -> 
 #[test]
 fn no_english_text_has_changed_without_its_translation() {
     let english = read_texts("en");
-    for code in TONGUES.iter().skip(1).map(|language| language.code) {
+    for code in LANGUAGES.iter().skip(1).map(|language| language.code) {
         let (path, translated) = (format!("tests/app/text/translated-{code}.txt"), read_texts(code));
         if env::var_os("RAFTWERK_CONFIRM_TRANSLATIONS").is_some() {
             files::write(&path, &next_record("", &english, &translated).unwrap());

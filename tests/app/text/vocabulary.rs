@@ -5,7 +5,7 @@ use crate::lessons::challenges::lessons;
 use crate::lessons::glossary::reading_order;
 use crate::text::locales::{files, messages};
 use raftwerk::lesson::Lesson;
-use raftwerk::text::TONGUES;
+use raftwerk::text::LANGUAGES;
 use std::collections::BTreeMap;
 use std::fs;
 
@@ -34,7 +34,7 @@ fn has(text: &str, phrase: &str) -> bool {
 #[test]
 fn no_text_uses_a_nonstandard_phrase() {
     let mut texts = Vec::new();
-    for language in &TONGUES {
+    for language in LANGUAGES {
         texts.extend(messages(&format!("locales/{}", language.code)).into_values());
         texts.extend(lessons_by_name(language.code).values().flat_map(visible).map(str::to_owned));
         for lesson in lessons(language.code) {
@@ -105,7 +105,7 @@ fn mentions(lesson: &Lesson, query: &str) -> bool {
 
 #[test]
 fn the_lessons_mention_the_names_that_the_paper_and_kafka_use() {
-    for language in &TONGUES {
+    for language in LANGUAGES {
         let lessons = lessons_by_name(language.code);
         for (query, name) in [
             ("RequestVote", "who-leads"),

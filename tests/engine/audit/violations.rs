@@ -105,7 +105,7 @@ impl Event<'_> {
 
     fn discards_committed_entry(&self) -> bool {
         let number = numbers(&self.parts[1])[0] as u64;
-        let offset = number - wording::language().words_of(self.after).number(0);
+        let offset = number - wording::language().for_run(self.after).terminology().number(0);
         named_nodes(&self.parts[0]) == [self.node].into()
             && offset < self.past.highest_commit
             && (log(self.after, self.node).end_offset()..log(self.before, self.node).end_offset()).contains(&offset)
@@ -192,7 +192,7 @@ impl Past {
         let node = violation.replica.0 + 1;
         super::disks::audit_violation(session, &wording::violation(session, &violation).plain(&[]), report);
         let text = headline(session);
-        let (property_name, _) = wording::language().property(wording::words(session), violation.property);
+        let (property_name, _) = wording::phrases(session).property(violation.property);
         let text = text.strip_suffix(&format!(" That violates {property_name}.")).unwrap_or(&text);
         let text = text.replace("Epoch", "Term").replace("epoch", "term").replace("record", "entry");
         let text = text.replace("entrys", "entries").replace("a entry", "an entry");

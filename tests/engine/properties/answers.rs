@@ -136,7 +136,7 @@ fn the_selected_entry_is_described() {
     let session = open_link(DIVERGED_LOGS);
     let selected = |offset| details(&session, Selected::EntryOn(id(1), offset)).expect("an entry");
     assert_has(&selected(2).reason.plain(&[]), "Entry 3 from term 2 is stored on nodes 1, 3 and 5.");
-    assert_eq!(selected(2).tables[0].caption, wording::language().on_nodes(3));
+    assert_eq!(selected(2).tables[0].caption, wording::language().stored_on(3));
     assert_has(&selected(2).reason.plain(&[]), "node 2 can win an election without it");
     assert_has(&selected(1).reason.plain(&[]), "Every node that can currently win an election has the entry");
 }

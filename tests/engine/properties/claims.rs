@@ -6,11 +6,11 @@ use raftwerk::explain::{
     Headline, Question, QuestionAnswer, ask, commit_status, headline, holders, is_superseded, prospect, reach, reason,
 };
 use raftwerk::hunt::RandomRun;
-use raftwerk::raft::{Entry, Family, Log, Replica, ReplicaId, ReplicaSet, RoleKind, Traffic, Verdict, Voters};
+use raftwerk::raft::{Entry, Log, Replica, ReplicaId, ReplicaSet, RoleKind, Traffic, Verdict, Voters};
 use raftwerk::reports::{Logs, RunLogs, SlotState, wording};
 use raftwerk::session::{Condition, Session};
 use raftwerk::sim::{Command, EventName, LinkConditions, Sim, TraceEventKind};
-use raftwerk::text::TONGUES;
+use raftwerk::text::LANGUAGES;
 use serde_json::{Value, json};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -287,13 +287,8 @@ fn headlines_and_conditions_agree_with_elections() {
                 }
                 _ => {}
             }
-            #[expect(clippy::disallowed_methods, reason = "`Phrases` is public only for the selected language")]
-            for language in TONGUES.iter().map(|it| it.catalogue) {
-                let terminology = language.words(Family::PAPER);
-                assert!(
-                    !language.headline(terminology, &said).is_empty()
-                        && !language.reason(terminology, reason(sim, ReplicaId(0))).is_empty()
-                );
+            for language in LANGUAGES.iter().map(|it| it.phrases()) {
+                assert!(!language.headline(&said).is_empty() && !language.reason(reason(sim, ReplicaId(0))).is_empty());
             }
         });
         let session = Session::from_run(run.run()).expect("it opens");

@@ -30,7 +30,7 @@ fn demo_file(protocol_name: &str, demos: Vec<(&str, ProtocolSettings, u8, &str)>
     let (_, settings, ..) = &demos[0];
     assert_eq!(demos.len(), ProtocolSettings::rules(settings.family()).len(), "one for each rule");
     let play_demo = |(rule, protocol, node_count, event_script): (&str, ProtocolSettings, u8, &str)| {
-        assert!(!language().switch(rule).is_empty(), "{rule} has no name");
+        assert!(!language().rule_label(rule).is_empty(), "{rule} has no name");
         let link = Play::demo_link(node_count, protocol, event_script);
         let mut session =
             Session::from_run(Run::from_link(&link).expect("a good link").expect("a link")).expect("it opens");

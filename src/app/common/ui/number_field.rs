@@ -14,7 +14,7 @@ pub fn input_value(event: &InputEvent) -> String {
 
 /// Parses and validates a numeric field. The error is a message for the user.
 pub fn parse_field(label: &str, text: &str, scale: u32, unit: &str, max: Option<u32>) -> Result<u32, String> {
-    let number = read(label, text, scale).map_err(|error| language().wrong_input(&error))?;
+    let number = read(label, text, scale).map_err(|error| language().invalid_input(&error))?;
     match max.filter(|&max| number > max) {
         Some(max) => Err(label!("field-too-large", max = format_number(max, scale), unit = unit.to_owned())),
         None => Ok(number),

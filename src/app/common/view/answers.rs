@@ -15,7 +15,7 @@ use crate::explain::{
 };
 use crate::raft::{Entry, ReplicaId, ReplicaSet, RoleKind, TimerKind, Voters};
 use crate::sim::{Sim, WorkKind};
-use crate::text::{Language, Phrases, Sentence};
+use crate::text::{Phrases, Sentence};
 use crate::tr;
 use std::cell::OnceCell;
 
@@ -42,19 +42,19 @@ const fn counts_votes(obstacle: QuestionAnswer) -> bool {
 pub(crate) struct Answerer<'a> {
     sim: &'a Sim,
     now_us: u64,
-    phrases: Phrases<'a>,
+    phrases: Phrases,
     /// The nodes that could become the next leader, computed on first use.
     possible_winners: OnceCell<ReplicaSet>,
 }
 
 impl<'a> Answerer<'a> {
-    pub(crate) fn new(language: &'a dyn Language, sim: &'a Sim, now_us: u64) -> Self {
-        Self { sim, now_us, phrases: Phrases::of(language, sim), possible_winners: OnceCell::new() }
+    pub(crate) fn new(sim: &'a Sim, now_us: u64) -> Self {
+        Self { sim, now_us, phrases: Phrases::current().for_run(sim), possible_winners: OnceCell::new() }
     }
 
     /// Whether a node can be elected now: the main reason, with notes on joint configurations, disks and timers.
     pub(crate) fn candidacy(&self, id: ReplicaId) -> Candidacy {
-        let (sim, terminology) = (self.sim, self.phrases.terminology);
+        let (sim, terminology) = (self.sim, self.phrases.terminology());
         let Prospect { because: answer, votes, votes_after_timeout, .. } = prospect(sim, self.now_us, id);
         let is_shutting_down = || {
             sim.timers(id).is_some_and(|(timers, _)| timers.armed().any(|(timer, _)| timer.kind == TimerKind::Shutdown))
@@ -254,7 +254,7 @@ impl<'a> Answerer<'a> {
         let status_sentence = match (answer, sim.leader()) {
             (QuestionAnswer::NoSuchEntry, _) => return general_reason(),
             (QuestionAnswer::IsCommitted { .. }, _) => {
-                tr!(for self.phrases, "answer-entry-committed").by(phrases.terminology.source)
+                tr!(for self.phrases, "answer-entry-committed").by(phrases.terminology().source)
             }
             _ if is_superseded(sim, offset, entry) => {
                 let message_id = if has_guarantees(sim) { "answer-entry-superseded" } else { "answer-entry-conflicts" };
@@ -271,7 +271,7 @@ impl<'a> Answerer<'a> {
             (QuestionAnswer::TooFewHaveIt { .. }, Some((_, term)))
                 if entry.epoch < term && !commits_older_by_count(sim) =>
             {
-                tr!(for phrases, "answer-entry-older", term_word = phrases.terminology.epoch, term = phrases.term(term))
+                tr!(for phrases, "answer-entry-older", term_word = phrases.terminology().epoch, term = phrases.term(term))
                     .by("Raft §5.4.2")
             }
             (QuestionAnswer::TooFewHaveIt { .. }, Some((leader, _))) => {

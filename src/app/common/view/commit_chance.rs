@@ -25,11 +25,11 @@ pub enum Chance {
 
 impl Chance {
     /// The verdict as a sentence about `entry_count` consecutive entries.
-    pub fn describe(self, phrases: Phrases<'_>, entry_count: u64) -> Sentence {
+    pub fn describe(self, phrases: Phrases, entry_count: u64) -> Sentence {
         match self {
             Self::Possible { leader, needs_repairs } => {
                 let message_id = if needs_repairs { "answer-can-commit-repaired" } else { "answer-can-commit" };
-                tr!(for phrases, message_id, count = entry_count, leader = phrases.language.who(leader))
+                tr!(for phrases, message_id, count = entry_count, leader = phrases.who(leader))
             }
             Self::Never(voters_ahead) => {
                 tr!(for phrases, "answer-never-commits", count = entry_count, nodes = phrases.nodes(voters_ahead))

@@ -32,8 +32,8 @@ pub fn percent_elapsed(start_us: u64, end_us: u64, now_us: u64) -> u64 {
 /// Formats a duration: exactly below 1 ms, in whole milliseconds below 1 s, and otherwise in seconds.
 pub fn format_duration(us: u64) -> String {
     match u32::try_from(us) {
-        Ok(us @ ..1_000) => language().span(us),
-        Ok(us @ ..1_000_000) => language().span(us - us % 1_000),
+        Ok(us @ ..1_000) => language().short_duration(us),
+        Ok(us @ ..1_000_000) => language().short_duration(us - us % 1_000),
         _ => language().time(us),
     }
 }

@@ -124,7 +124,7 @@ fn removed_options(protocol: &ProtocolSettings) -> Vec<String> {
 /// Names the options that differ from those of a new cluster, as in "Raft with PreVote". Those that are turned off get a
 /// line of their own. An option is any setting that is chosen rather than typed as a number, and automatic snapshots.
 pub fn changed_options(run: &Run) -> Option<String> {
-    let protocol = language().words(run.protocol.family()).protocol;
+    let protocol = language().terminology_of(run.protocol.family()).protocol;
     let line = |(label_id, names): (&str, Vec<String>)| {
         let options = names.into_iter().reduce(|list, next| label!("name-list", list = list, next = next))?;
         Some(label!(label_id, protocol = protocol, options = options))

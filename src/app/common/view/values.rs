@@ -19,6 +19,6 @@ pub(crate) fn format_value(session: &Session, value: Value) -> String {
                 |entry: &Entry| format!("{} ({term_word} {})", language().short_payload(entry.payload), entry.epoch);
             format_list(records.iter().flat_map(|records| records.entries()).map(format_entry).collect())
         }
-        other => wording::plain(session, &language().value(wording::words(session), other)),
+        other => wording::plain(session, &wording::phrases(session).value(other)),
     }
 }

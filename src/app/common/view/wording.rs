@@ -10,7 +10,7 @@ use crate::session::{ActError, BRANCHES_MAX, Session};
 use crate::sim::{
     Action, Command, EventName, MarkKind, StepTrace, TraceEvent, TraceEventKind, Violation, Writes, client_id,
 };
-use crate::text::{Language, LanguageInfo, Phrases, Sentence, Terminology, current_language, select_language};
+use crate::text::{Language, Phrases, Sentence, Terminology, current_language, select_language};
 use crate::{label, tr};
 
 pub const PRODUCT: &str = "Raftwerk";
@@ -22,20 +22,20 @@ pub fn switch_language(code: &str) {
 
 /// The selected language.
 #[must_use]
-pub fn selected_language() -> &'static LanguageInfo {
+pub fn selected_language() -> &'static Language {
     current_language()
 }
 
-/// The message catalogue of the selected language.
+/// The phrases of the selected language, for text that depends on no protocol. Text about a run needs its [`phrases`].
 #[must_use]
-pub fn language() -> &'static dyn Language {
-    selected_language().catalogue
+pub fn language() -> Phrases {
+    Phrases::current()
 }
 
 /// The terminology of a run's protocol.
 #[must_use]
 pub fn words(session: &Session) -> &'static Terminology {
-    language().words_of(session.sim())
+    language().terminology_of(session.sim().settings().protocol.family())
 }
 
 /// A sentence about a run as plain text, with the names of its nodes.
@@ -53,7 +53,7 @@ pub fn node(session: &Session, id: ReplicaId) -> String {
 /// The short name of a node: its number, or its custom name.
 #[must_use]
 pub fn short_node_name(session: &Session, id: ReplicaId) -> String {
-    plain(session, &language().mark(id))
+    plain(session, &language().short_name(id))
 }
 
 /// One or two sentences for the explanation of a step.
@@ -154,7 +154,7 @@ pub fn describe_input(session: &Session, trace: StepTrace<'_>, is_unfinished: bo
 /// such a timeout in a later step than the command, so the trace of that command counts too.
 #[doc(hidden)]
 #[must_use]
-pub fn step_phrases(session: &Session, trace: &[TraceEvent]) -> Phrases<'static> {
+pub fn step_phrases(session: &Session, trace: &[TraceEvent]) -> Phrases {
     phrases(session).in_step(trace).in_step(forced_timeout_trace(session, trace).unwrap_or_default())
 }
 
@@ -200,8 +200,8 @@ pub fn rule(session: &Session, trace: StepTrace<'_>) -> Option<&'static str> {
 
 /// The builder of sentences in the selected language, with the terms of the run's protocol.
 #[doc(hidden)]
-pub fn phrases(session: &Session) -> Phrases<'static> {
-    Phrases::of(language(), session.sim())
+pub fn phrases(session: &Session) -> Phrases {
+    language().for_run(session.sim())
 }
 
 /// One or two sentences about a step, made from its trace, as plain text.
@@ -225,9 +225,9 @@ pub fn command(session: &Session, command: &Command) -> String {
 #[must_use]
 pub fn action_error(error: &ActError) -> Sentence {
     match error {
-        ActError::Command(error) => language().cannot(error),
+        ActError::Command(error) => language().command_error(error),
         ActError::TooManyBranches => language().too_many_branches(BRANCHES_MAX),
-        ActError::Input(input_error) => language().wrong_input(input_error).into(),
+        ActError::Input(input_error) => language().invalid_input(input_error).into(),
     }
 }
 
@@ -278,7 +278,7 @@ fn entry_answer(session: &Session, offset: u64, entry: Entry) -> Sentence {
 }
 
 pub(crate) fn answerer(session: &Session) -> Answerer<'_> {
-    Answerer::new(language(), session.sim(), session.playhead_us())
+    Answerer::new(session.sim(), session.playhead_us())
 }
 
 /// What a node does under a rule variant, or without a rule.
@@ -308,7 +308,7 @@ pub fn changed_rules_notice(session: &Session) -> (String, String) {
     let changes = settings.changes();
     // There is a special wording for the case in which every change disables a rule.
     if changes == settings.switched_off() {
-        return language().altered(words(session), &changes);
+        return phrases(session).disabled_rules_notice(&changes);
     }
     let list = join_list(change_names(settings));
     (
@@ -324,6 +324,6 @@ pub(crate) const fn term_prefix(terminology: &Terminology) -> char {
 
 /// The [`term_prefix`] of the protocol that has this word for a term.
 pub(crate) fn term_letter(term_word: &str) -> char {
-    let terminologies = crate::raft::Family::ALL.map(|family| language().words(family));
+    let terminologies = crate::raft::Family::ALL.map(|family| language().terminology_of(family));
     terminologies.into_iter().find(|terminology| terminology.epoch == term_word).map_or('t', term_prefix)
 }

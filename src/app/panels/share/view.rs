@@ -122,10 +122,10 @@ pub fn mermaid(session: &Session, first_step: u64, last_step: u64) -> String {
             match event.what {
                 TraceEventKind::Delivered { from, summary, is_wasted: is_receiver_down, .. } => {
                     let arrow_syntax = if is_receiver_down { "-x" } else { "->>" };
-                    write_arrow(&mut body, from, node, arrow_syntax, &language().message(&summary));
+                    write_arrow(&mut body, from, node, arrow_syntax, &language().message_name(&summary));
                 }
                 TraceEventKind::Sent { to, summary, fate: SendOutcome::Lost | SendOutcome::Cut, .. } => {
-                    write_arrow(&mut body, node, to, "-x", &language().message(&summary));
+                    write_arrow(&mut body, node, to, "-x", &language().message_name(&summary));
                 }
                 TraceEventKind::Command(command) => {
                     let participants =
@@ -134,7 +134,7 @@ pub fn mermaid(session: &Session, first_step: u64, last_step: u64) -> String {
                 }
                 TraceEventKind::Note(note) => {
                     if let Some(change) = note.role_change() {
-                        let role_sentence = language().became(wording::words(session), change.to, change.epoch);
+                        let role_sentence = wording::phrases(session).role_in_term(change.to, change.epoch);
                         write_note(&mut body, &participant(node), &wording::plain(session, &role_sentence));
                     }
                 }

@@ -1,7 +1,7 @@
 //! Collects the terms of the glossary and their definitions, for the help page and the search.
 
 use crate::raft::Family;
-use crate::text::{GlossaryTerm, Language};
+use crate::text::{GlossaryTerm, Phrases};
 use std::collections::BTreeMap;
 
 /// The terms that the narration links to their definitions. Their wording depends on the protocol.
@@ -29,14 +29,12 @@ pub(crate) struct Term {
 }
 
 /// The terms of both protocols, by number. Those that the protocols share occur twice.
-pub(crate) fn all_terms(language: &dyn Language) -> Vec<Term> {
-    let mut terminologies = Family::ALL.map(|family| language.words(family));
+pub(crate) fn all_terms(language: Phrases) -> Vec<Term> {
+    let mut protocols = Family::ALL.map(|family| language.for_family(family));
     // KRaft, whose followers pull entries, sorts first. `glossary` keeps the last definition of each name, so the
     // paper's wording defines the terms that both protocols use.
-    terminologies.sort_by_key(|terminology| !terminology.pulls);
-    // `art` returns the name and the definition of a term of art.
-    let linked_terms =
-        terminologies.into_iter().flat_map(|terminology| LINKED_TERMS.map(|term| language.art(terminology, term)));
+    protocols.sort_by_key(|phrases| !phrases.terminology().pulls);
+    let linked_terms = protocols.into_iter().flat_map(|phrases| LINKED_TERMS.map(|term| phrases.definition(term)));
     let further_terms = language.further_terms().into_iter().map(|(name, definition)| (name, definition.to_owned()));
     linked_terms
         .chain(further_terms)
@@ -46,7 +44,7 @@ pub(crate) fn all_terms(language: &dyn Language) -> Vec<Term> {
 }
 
 /// Each term once, in alphabetical order.
-pub(crate) fn glossary(language: &dyn Language) -> Vec<Term> {
+pub(crate) fn glossary(language: Phrases) -> Vec<Term> {
     let terms_by_name = all_terms(language).into_iter().map(|term| (term.name.to_lowercase(), term));
     terms_by_name.collect::<BTreeMap<_, _>>().into_values().collect()
 }

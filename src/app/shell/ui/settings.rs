@@ -9,7 +9,7 @@ use crate::app::common::ui::languages::load_language;
 use crate::app::common::ui::retry::with_retries;
 use crate::app::common::view::wording::{selected_language, switch_language};
 use crate::label;
-use crate::text::{LanguageInfo, TONGUES};
+use crate::text::{LANGUAGES, Language};
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
@@ -50,10 +50,10 @@ struct LanguagesProps {
     on_select: Callback<&'static str>,
 }
 
-/// A button for each of the available languages, which [`TONGUES`] lists.
+/// A button for each of the available languages, which [`LANGUAGES`] lists.
 #[component]
 fn Languages(LanguagesProps { current_code, on_select }: &LanguagesProps) -> Html {
-    let language_button = |&LanguageInfo { code, name, .. }: &LanguageInfo| {
+    let language_button = |&Language { code, name, .. }: &Language| {
         let on_select = on_select.clone();
         let is_on = code == *current_code;
         let onclick = (!is_on).then_some(move |_: MouseEvent| {
@@ -79,7 +79,7 @@ fn Languages(LanguagesProps { current_code, on_select }: &LanguagesProps) -> Htm
         <div class="field">
             <p>{ label!("settings-language") }</p>
             <div class="switch languages" role="group" aria-label={label!("settings-language")}>
-                { for TONGUES.iter().map(language_button) }
+                { for LANGUAGES.iter().map(language_button) }
             </div>
         </div>
     }

@@ -7,7 +7,7 @@ use super::message::RootMsg;
 use crate::app::common::ui::address;
 use crate::app::common::ui::browser::{self, Browser};
 use crate::app::common::ui::form::PanelForm;
-use crate::app::common::view::wording::{self, language};
+use crate::app::common::view::wording;
 use crate::app::panels::inspector::model::card::Inspection;
 use crate::app::panels::share::ui::form::SharedWalkthrough;
 use crate::app::panels::share::ui::qr::QrDialog;
@@ -63,7 +63,7 @@ pub fn has_drawer(page: &Page) -> bool {
 /// The current chapter, or else the narration.
 fn card_or_narration(page: &Page, narration: &Rc<Narration>, callbacks: &Callbacks) -> Option<Html> {
     let context @ PanelContext { run, session, .. } = callbacks.panel_context(page)?;
-    let glossary_entry = page.view_state.explained.map(|term| language().art(wording::words(session), term));
+    let glossary_entry = page.view_state.explained.map(|term| wording::phrases(session).definition(term));
     let definition = glossary_entry.map(|(_name, definition)| definition);
     let source = page.source();
     if source.controls().is_by_hand {

@@ -27,7 +27,7 @@ pub fn UpdateOffer() -> Html {
             }),
         ]
     });
-    let (text, reload_label) = language().notice(&Notice::Newer);
+    let (text, reload_label) = (language().notice_text(&Notice::Newer), language().notice_button(&Notice::Newer));
     html! {
         <>
             { failed_downloads::notices(&failed_names) }

@@ -1,107 +1,89 @@
-//! The localised vocabulary of KRaft, and the names of its network messages in lists and in the cluster view.
+//! The localised vocabulary of KRaft, and the names of its network messages.
 
 pub mod notes;
 pub mod rules;
 pub mod tasks;
 
-use super::locale::{Locale, Localized};
 use super::shared;
 use crate::raft::kraft::{ChangeKind, MessageKind};
 use crate::raft::{MessageSummary, Verdict};
-use crate::text::Terminology;
+use crate::text::{Phrases, Terminology};
 
 /// The words that shared sentences use for this protocol. [`Terminology`] describes each field.
-pub fn terminology(locale: Locale) -> Terminology {
+pub fn terminology(phrases: Phrases) -> Terminology {
     Terminology {
         protocol: "KRaft",
-        epoch: locale.label("kraft-epoch"),
-        entry: locale.label("kraft-record"),
-        entries: locale.label("kraft-records"),
+        epoch: phrases.label("kraft-epoch"),
+        entry: phrases.label("kraft-record"),
+        entries: phrases.label("kraft-records"),
         // The word for a position in the log, and the position of the first entry.
-        place: locale.label("kraft-offset"),
+        place: phrases.label("kraft-offset"),
         first: 0,
         // Followers fetch entries from the leader.
         pulls: true,
         source: "KIP-595",
         fields: [
-            locale.label("field-role"),
-            locale.label("field-epoch"),
-            locale.label("field-leader"),
-            locale.label("field-voted-for"),
-            locale.label("field-end-offset"),
-            locale.label("field-high-watermark"),
+            phrases.label("field-role"),
+            phrases.label("field-epoch"),
+            phrases.label("field-leader"),
+            phrases.label("field-voted-for"),
+            phrases.label("field-end-offset"),
+            phrases.label("field-high-watermark"),
         ],
-        committed: (locale.label("field-high-watermark"), "HW"),
+        committed: (phrases.label("field-high-watermark"), "HW"),
         role_names: [
-            locale.label("role-unattached"),
-            locale.label("role-prospective"),
-            locale.label("role-candidate"),
-            locale.label("role-leader"),
-            locale.label("role-follower"),
-            locale.label("role-resigned"),
+            phrases.label("role-unattached"),
+            phrases.label("role-prospective"),
+            phrases.label("role-candidate"),
+            phrases.label("role-leader"),
+            phrases.label("role-follower"),
+            phrases.label("role-resigned"),
         ],
-        observer: locale.label("kraft-observer"),
+        observer: phrases.label("kraft-observer"),
         // What a leader tracks for each follower. KRaft has no next index, so that name is empty.
-        peers: [locale.label("kraft-fetch-offset"), "", locale.label("kraft-last-fetch"), "check-quorum"],
+        peers: [phrases.label("kraft-fetch-offset"), "", phrases.label("kraft-last-fetch"), "check-quorum"],
         // The categories of messages.
         traffic: [
-            locale.label("traffic-votes"),
+            phrases.label("traffic-votes"),
             "BeginQuorumEpoch",
             "EndQuorumEpoch",
-            locale.label("traffic-records"),
-            locale.label("traffic-fetches-without-records"),
-            locale.label("traffic-client-requests"),
+            phrases.label("traffic-records"),
+            phrases.label("traffic-fetches-without-records"),
+            phrases.label("traffic-client-requests"),
         ],
     }
 }
 
 /// The name of a message in lists, such as `Fetch e3` for a fetch in epoch 3.
-pub fn message_name(locale: Locale, terminology: &Terminology, summary: &MessageSummary<MessageKind>) -> String {
+pub fn message_name(phrases: Phrases, summary: &MessageSummary<MessageKind>) -> String {
+    let with_epoch = |rpc: &str| format!("{rpc} e{}", summary.epoch);
     match (summary.kind, summary.verdict) {
-        (
-            MessageKind::PreVote
-            | MessageKind::Vote
-            | MessageKind::BeginQuorumEpoch
-            | MessageKind::EndQuorumEpoch
-            | MessageKind::Fetch
-            | MessageKind::FetchSnapshot,
-            _,
-        ) => format!("{} e{}", flight_label(locale, summary), summary.epoch),
-        (MessageKind::FetchAnswer, Verdict::Refused) => locale.label("message-fetch-rejected").into(),
-        (MessageKind::FetchAnswer, _) if summary.entries == 0 => locale.label("message-no-records").into(),
-        (MessageKind::FetchAnswer, _) => locale.entries(terminology, summary.entries),
+        (MessageKind::PreVote, _) => with_epoch("PreVote"),
+        (MessageKind::Vote, _) => with_epoch("Vote"),
+        (MessageKind::BeginQuorumEpoch, _) => with_epoch("BeginQuorumEpoch"),
+        (MessageKind::EndQuorumEpoch, _) => with_epoch("EndQuorumEpoch"),
+        (MessageKind::Fetch, _) => with_epoch("Fetch"),
+        (MessageKind::FetchSnapshot, _) => with_epoch("FetchSnapshot"),
+        (MessageKind::VoteAnswer, Verdict::Granted) => phrases.label("message-granted").into(),
+        (MessageKind::VoteAnswer, _) => phrases.label("message-rejected").into(),
+        (MessageKind::FetchAnswer, Verdict::Refused) => phrases.label("message-fetch-rejected").into(),
+        (MessageKind::FetchAnswer, _) if summary.entries == 0 => phrases.label("message-no-records").into(),
+        (MessageKind::FetchAnswer, _) => phrases.entries(summary.entries),
         (MessageKind::BeginQuorumEpochAnswer | MessageKind::EndQuorumEpochAnswer, Verdict::Refused) => {
-            locale.label("message-rejected").into()
+            phrases.label("message-rejected").into()
         }
         (MessageKind::BeginQuorumEpochAnswer | MessageKind::EndQuorumEpochAnswer, _) => {
-            locale.label("message-acknowledged").into()
+            phrases.label("message-acknowledged").into()
         }
-        (MessageKind::Client, verdict) => shared::client_message(locale, verdict).into(),
-        _ => flight_label(locale, summary).into(),
-    }
-}
-
-/// The label of a message in flight.
-pub fn flight_label(locale: Locale, summary: &MessageSummary<MessageKind>) -> &'static str {
-    match (summary.kind, summary.verdict) {
-        (MessageKind::PreVote, _) => "PreVote",
-        (MessageKind::Vote, _) => "Vote",
-        (MessageKind::VoteAnswer, Verdict::Granted) => locale.label("message-granted"),
-        (MessageKind::VoteAnswer, _) | (MessageKind::FetchAnswer, Verdict::Refused) => locale.label("message-rejected"),
-        (MessageKind::BeginQuorumEpoch, _) => "BeginQuorumEpoch",
-        (MessageKind::EndQuorumEpoch, _) => "EndQuorumEpoch",
-        (MessageKind::BeginQuorumEpochAnswer | MessageKind::EndQuorumEpochAnswer | MessageKind::FetchAnswer, _) => "",
-        (MessageKind::Fetch, _) => "Fetch",
-        (MessageKind::FetchSnapshot, _) => "FetchSnapshot",
-        (MessageKind::FetchSnapshotAnswer, Verdict::Refused) => locale.label("message-no-such-snapshot"),
-        (MessageKind::FetchSnapshotAnswer, _) => locale.label("message-snapshot-chunk"),
-        (MessageKind::ChangeVoters(ChangeKind::Add), _) => "AddVoter",
-        (MessageKind::ChangeVoters(ChangeKind::Remove), _) => "RemoveVoter",
-        (MessageKind::ChangeVoters(ChangeKind::Update), _) => "UpdateVoter",
-        (MessageKind::ChangeVotersAnswer(_), Verdict::Refused) => locale.label("message-not-changed"),
-        (MessageKind::ChangeVotersAnswer(_), _) => locale.label("message-changed"),
-        (MessageKind::ApiVersions, _) => "ApiVersions",
-        (MessageKind::ApiVersionsAnswer, _) => locale.label("message-versions"),
-        (MessageKind::Client, verdict) => shared::client_label(locale, verdict),
+        (MessageKind::Client, verdict) => shared::client_message(phrases, verdict).into(),
+        (MessageKind::FetchSnapshotAnswer, Verdict::Refused) => phrases.label("message-no-such-snapshot").into(),
+        (MessageKind::FetchSnapshotAnswer, _) => phrases.label("message-snapshot-chunk").into(),
+        (MessageKind::ChangeVoters(ChangeKind::Add), _) => "AddVoter".into(),
+        (MessageKind::ChangeVoters(ChangeKind::Remove), _) => "RemoveVoter".into(),
+        (MessageKind::ChangeVoters(ChangeKind::Update), _) => "UpdateVoter".into(),
+        (MessageKind::ChangeVotersAnswer(_), Verdict::Refused) => phrases.label("message-not-changed").into(),
+        (MessageKind::ChangeVotersAnswer(_), _) => phrases.label("message-changed").into(),
+        (MessageKind::ApiVersions, _) => "ApiVersions".into(),
+        (MessageKind::ApiVersionsAnswer, _) => phrases.label("message-versions").into(),
     }
 }

@@ -1,7 +1,7 @@
 //! The *Safety* part of *Analysis*: each property and its first violation.
 
 use crate::app::common::ui::button::{Button, ButtonKind};
-use crate::app::common::view::wording::{self, language};
+use crate::app::common::view::wording;
 use crate::app::stage::playback::model::player::PlaybackMsg;
 use crate::app::stage::run::model::effect::Effect;
 use crate::label;
@@ -11,13 +11,13 @@ use yew::prelude::*;
 
 /// `on_shrink` starts a search for a shorter run with the same violation.
 pub fn properties(session: &Session, on_effect: &Callback<Effect>, on_shrink: &Callback<()>) -> Html {
-    let (terminology, violations) = (wording::words(session), session.sim().violations());
+    let (phrases, violations) = (wording::phrases(session), session.sim().violations());
     let seek_button = |text: String, step: u64| {
         let onclick = on_effect.reform(move |_| Effect::Playback(PlaybackMsg::GoToStep(step)));
         html! { <Button {onclick}>{ text }</Button> }
     };
     let property_item = |property: Property| {
-        let (name, meaning) = language().property(terminology, property);
+        let (name, meaning) = phrases.property(property);
         let violation = violations.iter().find(|violation| violation.property == property);
         let status_text = if violation.is_some() { label!("panel-violated") } else { label!("panel-holds") };
         html! {

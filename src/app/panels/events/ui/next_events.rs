@@ -117,7 +117,7 @@ fn event_row(index: usize, event: &NextEvent, props: &NextEventsProps) -> Html {
     // The outcome of a response says more than the name of its RPC: `4→1 RequestVote t2` becomes `4→1 ✓ granted`.
     let summary = match (&event.outcome, message) {
         (Some(outcome), Some((from, to, ..))) => {
-            let [sender, receiver] = [from, to].map(|id| language().mark(id).plain(&props.node_names));
+            let [sender, receiver] = [from, to].map(|id| language().short_name(id).plain(&props.node_names));
             format!("{sender}→{receiver} {outcome}")
         }
         _ => event.title.clone(),

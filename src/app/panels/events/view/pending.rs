@@ -116,7 +116,7 @@ pub fn pending(session: &Session, limit: usize) -> (Vec<PendingItem>, usize) {
             at_us: event.at_us,
             text: event_text(session, sim, &event.name, summary.as_ref()),
             is_delivery: summary.is_some(),
-            wait_reason: (event.at_us == NEVER).then(|| language().waits(is_held)),
+            wait_reason: (event.at_us == NEVER).then(|| language().delivery_status(is_held)),
         }
     });
     (items.collect(), events.len())

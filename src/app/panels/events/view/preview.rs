@@ -17,7 +17,7 @@ const ROWS_MAX: usize = 40;
 /// What an event did to a node that is running before and after it. Its methods build clauses without a subject,
 /// such as "steps down".
 struct NodeChange<'a> {
-    phrases: Phrases<'a>,
+    phrases: Phrases,
     before: &'a Sim,
     after: &'a Sim,
     id: ReplicaId,
@@ -109,7 +109,7 @@ impl NodeChange<'_> {
                 tr!("preview-candidate", term = phrases.term(new_status.epoch))
             }
             _ if self.notes().any(|note| note.summary().theme == NoteCategory::TRUNCATION) => {
-                tr!(for phrases, "preview-truncates", entries_word = phrases.terminology.entries)
+                tr!(for phrases, "preview-truncates", entries_word = phrases.terminology().entries)
             }
             // Only a changed rule lets a node delete entries that do not conflict.
             _ if new_status.end_offset < old_status.end_offset => {
@@ -165,7 +165,7 @@ impl NodeChange<'_> {
 }
 
 /// The effects of one input of an event on its node, the most important first.
-pub fn preview_sentence(phrases: Phrases<'_>, before: &Sim, after: &Sim, event: EventName) -> Option<Sentence> {
+pub fn preview_sentence(phrases: Phrases, before: &Sim, after: &Sim, event: EventName) -> Option<Sentence> {
     let id = event.place();
     let (old_status, causes_violation) =
         (before.replica(id)?.status(), after.violations().len() > before.violations().len());

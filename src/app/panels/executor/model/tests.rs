@@ -225,7 +225,7 @@ fn any_waiting_task_can_fail_and_its_link_shows_the_stopped_driver() {
 #[test]
 fn a_full_executor_outside_a_simulation_is_still_called_full() {
     let language = wording::language();
-    let sentence = language.fault(language.words(Family::PAPER), ReplicaId(0), Fault::ExecutorFull);
+    let sentence = language.fault(ReplicaId(0), Fault::ExecutorFull);
     assert!(sentence.plain(&[]).contains("queue is full"));
 }
 

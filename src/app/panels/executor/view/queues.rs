@@ -79,7 +79,7 @@ pub(super) fn task_name(session: &Session, kind: TaskKind, trace: &[TraceEvent])
         TaskKind::Poll => "poll".into(),
         TaskKind::PollState => "poll-state".into(),
         TaskKind::PollListeners => "poll-listeners".into(),
-        TaskKind::Message(from) | TaskKind::Arrival(from) => tr!("task-message", from = language().mark(from)),
+        TaskKind::Message(from) | TaskKind::Arrival(from) => tr!("task-message", from = language().short_name(from)),
         TaskKind::Request => match trace.first().map(|event| event.what) {
             Some(TraceEventKind::Command(Command::Shutdown { .. })) => tr!("task-shutdown"),
             Some(TraceEventKind::Command(Command::Resign { .. })) => tr!("task-resign"),

@@ -22,7 +22,6 @@ use crate::session::Session;
 use crate::sim::{
     ClientOperation, Command, EventName, Flight, FlightName, LinkConditions, Outcome, TraceEventKind, client_id, fate,
 };
-use crate::text::fluent::constant;
 use crate::text::{Sentence, capital};
 
 /// A table in the inspector.
@@ -166,7 +165,7 @@ fn node_details(session: &Session, id: ReplicaId) -> Option<Details> {
     };
     let other_nodes = sim.ids().filter(|&other| other != id);
     let link_buttons = other_nodes.map(|to| Button {
-        text: wording::plain(session, &language().to(to)),
+        text: wording::plain(session, &language().go_to_label(to)),
         action: ButtonAction::Inspect(Selected::Link(id, to)),
     });
     Some(Details {
@@ -278,7 +277,7 @@ fn task_list(session: &Session, id: ReplicaId) -> Option<List> {
     };
     let buttons = tasks(sim, id).into_iter().filter_map(task).collect();
     let note_texts: Vec<String> = notes.collect();
-    Some(List { heading: constant(language().code(), "details-executor"), note: note_texts.join(" "), buttons })
+    Some(List { heading: language().label("details-executor"), note: note_texts.join(" "), buttons })
 }
 
 /// How many of the events that led to a message are listed.
@@ -309,7 +308,9 @@ fn message_details(session: &Session, name: FlightName) -> Option<Details> {
             let can_swap = is_swappable && other_flight != name && has_arrival_time(flight);
             let rpc = namer.name_message((key.from, key.to, key.number), &flight.message);
             let label = accessible_name(session, &rpc, key.from, key.to);
-            can_swap.then(|| command_button(language().swap(&label), Command::Swap { one: name, other: other_flight }))
+            can_swap.then(|| {
+                command_button(language().swap_label(&label), Command::Swap { one: name, other: other_flight })
+            })
         }));
         buttons.truncate(SWAPS_MAX);
         let actions = message_actions(session.sim(), name).into_iter();
@@ -322,7 +323,7 @@ fn message_details(session: &Session, name: FlightName) -> Option<Details> {
         actions: buttons,
         numbers: numeric_fields,
         list: Some(List {
-            heading: constant(language().code(), "details-caused-by"),
+            heading: language().label("details-caused-by"),
             note: String::new(),
             buttons: cause_buttons,
         }),
@@ -340,7 +341,7 @@ fn link_details(session: &Session, from: ReplicaId, to: ReplicaId) -> Details {
     };
     let text = if is_cut { label!("details-restore-one-way") } else { label!("details-block-one-way") };
     Details {
-        title: capital(&wording::plain(session, &language().link(from, to))),
+        title: capital(&wording::plain(session, &language().link_name(from, to))),
         rows: fields::link(session, from, to),
         actions: vec![
             command_button(text, Command::SetCut { from, to, is_cut: !is_cut }),
@@ -351,7 +352,7 @@ fn link_details(session: &Session, from: ReplicaId, to: ReplicaId) -> Details {
         ],
         conditions: Some((from, to, sim.link(from, to))),
         links: vec![Button {
-            text: capital(&wording::plain(session, &language().link(to, from))),
+            text: capital(&wording::plain(session, &language().link_name(to, from))),
             action: ButtonAction::Inspect(Selected::Link(to, from)),
         }],
         ..Details::default()
@@ -366,20 +367,20 @@ fn field_row((name, value): (&'static str, String)) -> Row {
 const REQUESTS_MAX: usize = 12;
 
 fn client_details(session: &Session, client_number: u8) -> Option<Details> {
-    let (sim, terminology) = (session.sim(), wording::words(session));
+    let (sim, phrases) = (session.sim(), wording::phrases(session));
     let description = describe(session, Selected::Client(client_number))?;
     let client_state = sim.clients().get(usize::from(client_number));
     let request = |request: &crate::sim::ClientRequest| {
         // What became of each log entry that was appended for the request. The client may believe otherwise.
         let actual_outcomes = request.taken.iter().map(|&appended_at| {
-            language().truth(terminology, fate(sim, client_number, request.number, appended_at), appended_at.offset)
+            phrases.request_result(fate(sim, client_number, request.number, appended_at), appended_at.offset)
         });
         let actual_outcomes: Vec<String> = actual_outcomes.collect();
         vec![
             request_name(request.want, request.key, request.value),
             match (request.want, request.outcome) {
                 (ClientOperation::Read, Outcome::Acknowledged { .. }) => read_result(request.key, request.result),
-                _ => language().outcome(terminology, request.outcome),
+                _ => phrases.request_outcome(request.outcome),
             },
             if actual_outcomes.is_empty() && request.want == ClientOperation::Set {
                 label!("details-not-accepted")
@@ -402,7 +403,7 @@ fn client_details(session: &Session, client_number: u8) -> Option<Details> {
         command_button(label!("action-stop-writing"), Command::SetRate { client: client_number, every_us: 0 })
     });
     let link_buttons = client_state.into_iter().flat_map(|_| sim.ids()).map(|to| Button {
-        text: wording::plain(session, &language().to(to)),
+        text: wording::plain(session, &language().go_to_label(to)),
         action: ButtonAction::Inspect(Selected::Link(client_id(client_number), to)),
     });
     Some(Details {
@@ -435,7 +436,7 @@ fn entry_details(session: &Session, holder: Option<ReplicaId>, offset: u64) -> D
     };
     let headings = vec![label!("details-node"), terminology.epoch.to_owned(), label!("details-content")];
     let selected_entry = holder.and_then(|id| entry_on(sim, id, offset)).or_else(|| entry_at(sim, offset));
-    let caption = language().on_nodes(selected_entry.map_or(0, |entry| holders(sim, offset, entry).len()));
+    let caption = language().stored_on(selected_entry.map_or(0, |entry| holders(sim, offset, entry).len()));
     Details {
         title: format!("{} {}", capital(terminology.entry), terminology.number(offset)),
         reason: holder

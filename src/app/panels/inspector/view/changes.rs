@@ -17,7 +17,7 @@ fn variables(session: &Session, id: ReplicaId, replica: &AnyReplica) -> Vec<(Str
     let commit_label = if is_kraft { label!("inspector-high-watermark") } else { label!("inspector-commit") };
     let mut named_values = vec![
         (terminology.epoch.to_owned(), status.epoch.to_string()),
-        (label!("state-role"), language().condition(terminology, Some(status.role), None).to_owned()),
+        (label!("state-role"), wording::phrases(session).node_state(Some(status.role), None).to_owned()),
         (label!("inspector-vote"), format_value(session, Value::Node(status.voted))),
         (label!("inspector-leader"), format_value(session, Value::Node(status.leader))),
         (label!("table-configuration"), format_value(session, Value::Nodes(replica.votes().voters.all()))),

@@ -200,7 +200,7 @@ impl Arrival<'_> {
         Some(if matches!(role, RoleKind::Candidate | RoleKind::Prospective) {
             label!("inspector-tally", votes = granted.len(), need = tally.voters.needed_with(granted))
         } else {
-            language().condition(wording::words(self.session), Some(role), None).to_owned()
+            wording::phrases(self.session).node_state(Some(role), None).to_owned()
         })
     }
 

@@ -87,7 +87,7 @@ impl EventView {
         };
         // Two nodes get short names ("3"). With a client, whose id is the higher one, both get full names ("node 3").
         let involves_client = client_number(from.max(to)).is_some();
-        let endpoint_name = |id| if involves_client { language().who(id) } else { language().mark(id) };
+        let endpoint_name = |id| if involves_client { language().who(id) } else { language().short_name(id) };
         view.title = plain_text(tr!(title_id, rpc = rpc.name, from = endpoint_name(from), to = endpoint_name(to)));
         view.headings = [label!(heading_id), plain_text(language().who(to))];
         view.rows = comparisons(session, sim, message, &flight.message);

@@ -7,7 +7,7 @@ use crate::executor::MICROS_PER_MILLI;
 use crate::raft::{Payload, Replica, ReplicaId, Value, Verdict};
 use crate::session::Session;
 use crate::sim::{EventName, NetworkMessage, Sim, TraceEvent, TraceEventKind};
-use crate::text::{Field, Language};
+use crate::text::{Field, Phrases};
 
 /// A field and its value.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -62,44 +62,45 @@ pub fn replica(session: &Session, sim: &Sim, id: ReplicaId) -> Vec<Row> {
     replica_in(language(), session, sim, id)
 }
 
-/// Like [`replica`], in the given language.
+/// Like [`replica`], in the given phrases.
 #[doc(hidden)]
 #[must_use]
-pub fn replica_in(language: &dyn Language, session: &Session, sim: &Sim, id: ReplicaId) -> Vec<Row> {
+pub fn replica_in(language: Phrases, session: &Session, sim: &Sim, id: ReplicaId) -> Vec<Row> {
     let Some(status) = sim.status(id) else {
         return Vec::new();
     };
     let running_replica = sim.replica(id);
-    let terminology = language.words_of(sim);
+    let phrases = language.for_run(sim);
+    let terminology = phrases.terminology();
     let [state_label, epoch_label, leader_label, vote_label, log_end_label, commit_label] = terminology.fields;
     let mut rows = vec![
-        row(state_label, language.condition(terminology, running_replica.map(|_| status.role), sim.ended(id))),
+        row(state_label, phrases.node_state(running_replica.map(|_| status.role), sim.ended(id))),
         row(epoch_label, status.epoch.to_string()),
-        row(leader_label, value_text(language, session, Value::Node(status.leader))),
-        row(vote_label, value_text(language, session, Value::Node(status.voted))),
+        row(leader_label, value_text(phrases, session, Value::Node(status.leader))),
+        row(vote_label, value_text(phrases, session, Value::Node(status.voted))),
         row(log_end_label, status.end_offset.to_string()),
-        row(commit_label, language.offset(status.committed)),
+        row(commit_label, phrases.offset(status.committed)),
     ];
     if sim.is_paused(id) {
-        rows.push(row(language.field(Field::Paused), language.is_paused()));
+        rows.push(row(phrases.field(Field::Paused), phrases.paused_text()));
     }
     // The clock is listed only if it runs fast or slow.
     let rate_ppm = sim.clock(id).rate_ppm;
     if rate_ppm != 1_000_000 {
-        rows.push(row(language.field(Field::Clock), language.clock(rate_ppm)));
+        rows.push(row(phrases.field(Field::Clock), phrases.clock(rate_ppm)));
     }
     let Some(running_replica) = running_replica else {
         return rows;
     };
     running_replica.fields(&mut |name, field_value| {
-        rows.push(row(language.protocol_field(name), value_text(language, session, field_value)));
+        rows.push(row(phrases.protocol_field(name), value_text(phrases, session, field_value)));
     });
     rows
 }
 
 /// A value, as plain text.
-fn value_text(language: &dyn Language, session: &Session, value: Value) -> String {
-    wording::plain(session, &language.value(language.words_of(session.sim()), value))
+fn value_text(phrases: Phrases, session: &Session, value: Value) -> String {
+    wording::plain(session, &phrases.value(value))
 }
 
 /// A leader's replication state for another replica, in the order of [`crate::text::Terminology::peers`].
@@ -120,7 +121,7 @@ pub struct PeerLine {
 /// A leader's replication state for each other replica; empty if the replica is not a leader.
 #[must_use]
 pub fn peers(sim: &Sim, leader: ReplicaId) -> Vec<PeerLine> {
-    let terminology = language().words_of(sim);
+    let terminology = language().for_run(sim).terminology();
     let peers = sim.replica(leader).and_then(Replica::peers).unwrap_or_default();
     let now_us = sim.timers(leader).map_or(0, |(_, clock)| clock.local_us(sim.now_us()));
     let other_peers = peers.into_iter().filter(|peer| peer.id != leader);
@@ -130,7 +131,7 @@ pub fn peers(sim: &Sim, leader: ReplicaId) -> Vec<PeerLine> {
             is_voter: peer.is_voter,
             matched: language().offset(peer.matched),
             next: peer.next.map(|offset| terminology.number(offset).to_string()),
-            heard: language().heard(peer.heard_us.map(|at_us| now_us.saturating_sub(at_us) / MICROS_PER_MILLI)),
+            heard: language().last_contact(peer.heard_us.map(|at_us| now_us.saturating_sub(at_us) / MICROS_PER_MILLI)),
             is_counted: peer.is_counted,
         })
         .collect()
@@ -166,7 +167,10 @@ pub fn message(session: &Session, delivery: &EventName) -> Option<MessageView> {
         Some(MessageView {
             line: wording::plain(session, &language().pending(delivery, Some(&summary))),
             is_refusal: summary.verdict == Verdict::Refused,
-            rows: vec![simulator_row(Field::Fate, language().lost()), simulator_row(Field::Name, delivery.to_string())],
+            rows: vec![
+                simulator_row(Field::Fate, language().lost_text()),
+                simulator_row(Field::Name, delivery.to_string()),
+            ],
         })
     })
 }
@@ -177,48 +181,43 @@ pub fn in_flight(session: &Session, sim: &Sim, delivery: &EventName) -> Option<M
     in_flight_in(language(), session, sim, delivery)
 }
 
-/// Like [`in_flight`], in the given language.
+/// Like [`in_flight`], in the given phrases.
 #[doc(hidden)]
 #[must_use]
-pub fn in_flight_in(
-    language: &dyn Language,
-    session: &Session,
-    sim: &Sim,
-    delivery: &EventName,
-) -> Option<MessageView> {
+pub fn in_flight_in(language: Phrases, session: &Session, sim: &Sim, delivery: &EventName) -> Option<MessageView> {
     let flight_name @ (from, ..) = message_of(*delivery)?;
     let flight = find_flight(sim, flight_name)?;
     let summary = flight.message.summary();
-    let terminology = language.words_of(sim);
+    let phrases = language.for_run(sim);
     let mut rows = match &flight.message {
         NetworkMessage::Peer(message) => {
             let mut rows = Vec::new();
             message.fields(from, &mut |name, field_value| {
-                rows.push(row(language.protocol_field(name), value_text(language, session, field_value)));
+                rows.push(row(phrases.protocol_field(name), value_text(phrases, session, field_value)));
             });
             rows.extend(
                 summary
                     .kind
                     .sender_field()
-                    .map(|name| row(name, value_text(language, session, Value::Node(Some(from))))),
+                    .map(|name| row(name, value_text(phrases, session, Value::Node(Some(from))))),
             );
             rows
         }
         // A client's request, and below, the response to one.
         NetworkMessage::Ask(request) => vec![
-            row(language.field(Field::Request), request.number.to_string()),
-            row(language.field(Field::Attempt), (u16::from(request.attempt) + 1).to_string()),
+            row(phrases.field(Field::Request), request.number.to_string()),
+            row(phrases.field(Field::Attempt), (u16::from(request.attempt) + 1).to_string()),
             row(
-                language.field(Field::Sets),
-                wording::plain(session, &language.payload(Payload::Set { key: request.key, value: request.value })),
+                phrases.field(Field::Sets),
+                wording::plain(session, &phrases.payload(Payload::Set { key: request.key, value: request.value })),
             ),
         ],
         NetworkMessage::Reply(reply) => vec![
-            row(language.field(Field::Request), reply.number.to_string()),
-            row(language.field(Field::Says), wording::plain(session, &language.reply(terminology, reply.says))),
+            row(phrases.field(Field::Request), reply.number.to_string()),
+            row(phrases.field(Field::Says), wording::plain(session, &phrases.reply(reply.says))),
         ],
     };
-    rows.push(row(language.field(Field::Name), delivery.to_string()));
+    rows.push(row(phrases.field(Field::Name), delivery.to_string()));
     let is_refusal = summary.verdict == Verdict::Refused;
-    Some(MessageView { line: wording::plain(session, &language.pending(delivery, Some(&summary))), is_refusal, rows })
+    Some(MessageView { line: wording::plain(session, &phrases.pending(delivery, Some(&summary))), is_refusal, rows })
 }

@@ -93,7 +93,7 @@ fn basic_settings(run: &Run, on_change: &Callback<Run>) -> Html {
             }
         })
     };
-    let protocol_options = Family::ALL.map(|family| (family, language().words(family).protocol.to_owned()));
+    let protocol_options = Family::ALL.map(|family| (family, language().terminology_of(family).protocol.to_owned()));
     let node_count_options = NODE_COUNTS.map(|count| (count, count.to_string()));
     let network_options = [
         (Network::Good, label!("panel-good")),

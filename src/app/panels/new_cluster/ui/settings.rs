@@ -52,7 +52,7 @@ impl SettingGroup {
 /// One input for each setting, with its validation error.
 pub fn settings_fields(draft: &Draft, shows_node_counts: bool, on_change: &Callback<Draft>) -> Html {
     let field_row = |(index, field): (usize, &'static Field)| {
-        let (label, unit_or_hint) = language().setting(field.path);
+        let (label, unit_or_hint) = language().setting_label(field.path);
         // The draft keeps every value as text: "true" or "false" for a checkbox, and the index of a selected option.
         let text = &draft.texts[index];
         let on_text = {
@@ -84,7 +84,7 @@ pub fn settings_fields(draft: &Draft, shows_node_counts: bool, on_change: &Callb
             }
             Kind::Choice(..) => {
                 let options: std::rc::Rc<[String]> =
-                    language().setting_choices(field.path).iter().map(|&option| option.to_owned()).collect();
+                    language().setting_options(field.path).iter().map(|&option| option.to_owned()).collect();
                 html! {
                     <Select
                         {options}
@@ -107,7 +107,7 @@ pub fn settings_fields(draft: &Draft, shows_node_counts: bool, on_change: &Callb
                     <span class="unit">{ unit_or_hint }</span>
                 }
                 if let Some(error) = error {
-                    <span class="wrong" role="alert">{ language().wrong_input(error) }</span>
+                    <span class="wrong" role="alert">{ language().invalid_input(error) }</span>
                 }
             </label>
         }

@@ -14,13 +14,13 @@ use crate::text::{Phrases, Sentence};
 use crate::tr;
 use std::cmp::Reverse;
 
-fn obstacle_sentence(phrases: Phrases<'_>, obstacle: Obstacle) -> Sentence {
+fn obstacle_sentence(phrases: Phrases, obstacle: Obstacle) -> Sentence {
     match obstacle {
         Obstacle::Down => tr!("outcome-down"),
         Obstacle::Paused => tr!("outcome-paused"),
         Obstacle::NotAVoter => tr!("outcome-not-a-voter"),
         Obstacle::Voted { candidate } => tr!("outcome-voted", node = language().who(candidate)),
-        Obstacle::PastTerm => tr!("outcome-past-term", term_word = phrases.terminology.epoch),
+        Obstacle::PastTerm => tr!("outcome-past-term", term_word = phrases.terminology().epoch),
         Obstacle::TooFewVotes { unavailable: unavailable_voters, left: votes_left, need: votes_needed } => {
             tr!("outcome-too-few", nodes = phrases.nodes(unavailable_voters), left = votes_left, need = votes_needed)
         }
@@ -30,7 +30,7 @@ fn obstacle_sentence(phrases: Phrases<'_>, obstacle: Obstacle) -> Sentence {
 }
 
 /// Says why nobody wins. `candidates` is `None` if they differ between the random runs.
-fn no_winner_sentence(phrases: Phrases<'_>, defeat: Defeat, candidates: Option<ReplicaSet>) -> Sentence {
+fn no_winner_sentence(phrases: Phrases, defeat: Defeat, candidates: Option<ReplicaSet>) -> Sentence {
     let (id_with_names, id_without_names) = match defeat {
         Defeat::Unreachable => ("outcome-unreachable", "outcome-any-unreachable"),
         Defeat::LogRejected => ("outcome-log-rejected", "outcome-any-log-rejected"),
@@ -51,7 +51,7 @@ pub(super) fn next_leaders(share: &Share) -> Vec<(ReplicaId, u32)> {
 
 pub(super) struct Reasons<'a> {
     session: &'a Session,
-    phrases: Phrases<'a>,
+    phrases: Phrases,
     /// The term of the election in progress.
     term: Option<u32>,
     /// For each node, whether it would win an election that it started now. Empty while an election is in progress.

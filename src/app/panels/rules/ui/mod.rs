@@ -147,7 +147,8 @@ pub fn RuleList(props: &RuleListProps) -> Html {
         }
     };
     let family = props.search_result.map_or(rules.family, |(family, _)| family);
-    let [listed_protocol, running_protocol] = [family, rules.family].map(|family| language().words(family).protocol);
+    let [listed_protocol, running_protocol] =
+        [family, rules.family].map(|family| language().terminology_of(family).protocol);
     html! {
         <>
             if family != rules.family {

@@ -71,12 +71,13 @@ pub fn lesson(course: &Course, session: &Session, address: &str) -> [String; 3] 
     let student_answers: Vec<(usize, String)> = course
         .all_questions()
         .filter_map(|(index, wording, response)| {
-            let answer_text = language().guess(response?, &wording.choices);
+            let answer_text = language().student_response(response?, &wording.choices);
             Some((index + 1, wording::plain(session, &answer_text)))
         })
         .collect();
     let [run_link, _] = links(session, address, &QuestionDraft::default());
-    let mut result_text = format!("{} {run_link}", language().result(course.title(), variant_number, &student_answers));
+    let mut result_text =
+        format!("{} {run_link}", language().lesson_result(course.title(), variant_number, &student_answers));
     if let Some([hints, solutions]) = course.help().map(|help| help.counts()).filter(|&counts| counts != [0, 0]) {
         result_text = format!("{result_text}\n{}", label!("challenge-help", hints = hints, solutions = solutions));
     }

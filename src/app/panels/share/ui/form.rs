@@ -201,7 +201,7 @@ fn share_walkthrough(
             </label>
             { match &error {
                 None => link_controls(&link_to(route, is_presentation), &label!("walkthrough-link"), copied_text, None),
-                Some(error) => html! { <p class="wrong" role="alert">{ language().bad_link(error).1 }</p> },
+                Some(error) => html! { <p class="wrong" role="alert">{ language().invalid_link(error).1 }</p> },
             } }
             <p class="buttons">
                 if error.is_none() {
@@ -393,7 +393,7 @@ fn ExportSections(ExportSectionsProps { share_props: share, copied_text }: &Expo
 /// *Share* for a state table. `is_confirmed` is false while pasted logs wait for confirmation.
 pub fn table_panel(table: &crate::setup::Table, is_confirmed: bool, on_effect: &Callback<Effect>) -> Html {
     let link = if is_confirmed {
-        table.link().map_err(|error| language().bad_link(&error).1)
+        table.link().map_err(|error| language().invalid_link(&error).1)
     } else {
         Err(label!("paste-not-shared"))
     };

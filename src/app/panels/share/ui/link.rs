@@ -21,10 +21,10 @@ pub(super) fn link_controls(
 ) -> Html {
     html! {
         if link.len() > LINK_LENGTH_MAX {
-            <p class="note">{ language().link_is_long(link.len()) }</p>
+            <p class="note">{ language().long_link_warning(link.len()) }</p>
         } else {
             if link.len() > LINK_WARNING_LENGTH {
-                <p class="note">{ language().link_is_long(link.len()) }</p>
+                <p class="note">{ language().long_link_warning(link.len()) }</p>
             }
             <div
                 class="do"

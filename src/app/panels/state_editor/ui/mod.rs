@@ -156,7 +156,7 @@ impl Grid<'_> {
     }
 
     fn role_cell(&self, row_index: usize) -> Html {
-        let terminology = language().words(self.family);
+        let terminology = language().terminology_of(self.family);
         let mut roles = vec![
             (None, label!("editor-any-role")),
             (Some(Role::Follower), terminology.role(RoleKind::Follower).to_owned()),

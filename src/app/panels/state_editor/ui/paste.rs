@@ -51,7 +51,7 @@ fn labelled_select(label: String, options: Vec<String>, selected: Option<usize>,
 impl PasteFieldProps {
     /// A node's role, unless it is a follower, and its variables.
     fn role_and_variables(&self, row: &Row) -> String {
-        let terminology = language().words(self.editor.settings.family);
+        let terminology = language().terminology_of(self.editor.settings.family);
         let role = match row.role {
             Role::Follower => None,
             Role::Candidate => Some(terminology.role(RoleKind::Candidate).to_owned()),

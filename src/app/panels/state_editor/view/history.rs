@@ -11,7 +11,6 @@ use crate::raft::Family;
 use crate::scenario::{Chapter, Run, plain_names};
 use crate::setup::history::{self, ATTEMPTS_MAX, Answer, ENTRIES_MAX, NODES_MAX, STATES_MAX, TERM_MAX, TermSummary};
 use crate::setup::{Cell, Column, Finding, Problem, Role, Table};
-use crate::text::Phrases;
 use crate::{label, tr};
 use serde_json::{Value, json};
 
@@ -59,7 +58,7 @@ pub fn captioned_run(table: &Table, search_result: Answer) -> Result<Run, String
                 match chapters.last_mut().filter(|last_chapter| last_chapter.position == episode.position) {
                     _ if text.is_empty() => {}
                     Some(last_chapter) => {
-                        last_chapter.text = label!("answer-join", first = last_chapter.text.as_str(), second = text);
+                        last_chapter.text = label!("name-sentences", first = last_chapter.text.as_str(), second = text);
                     }
                     None => chapters.push(chapter(episode.position, text)),
                 }
@@ -115,7 +114,7 @@ pub fn report(table: &Table, on_progress: &mut dyn FnMut(u32)) -> Value {
     // The captions of all episodes in one term. `None` selects what happens after the last term.
     let captions_of_term = |term_summary: Option<TermSummary>| {
         let captions = episodes.iter().filter(|episode| episode.term_summary == term_summary).map(caption);
-        Phrases::standard(language(), language().words(Family::PAPER)).join(captions).plain(&node_names(table))
+        language().for_family(Family::PAPER).join(captions).plain(&node_names(table))
     };
     let term_json = |term_summary: &TermSummary| {
         let mut value = json!(term_summary);

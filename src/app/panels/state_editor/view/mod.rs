@@ -29,7 +29,7 @@ pub fn summary(table: &Table) -> String {
 /// The message for a problem in the table, such as two leaders in one term, with the values involved.
 #[must_use]
 pub fn finding(problem: &Problem, family: Family) -> Sentence {
-    let terminology = language().words(family);
+    let terminology = language().terminology_of(family);
     // A problem counts entries from 1. The first is "index 1" in Raft, but "offset 0" in KRaft.
     let index_name = |index: usize| format!("{} {}", terminology.place, terminology.number(index as u64 - 1));
     let term_name = |term: u32| format!("{} {term}", terminology.epoch);
@@ -43,7 +43,7 @@ pub fn finding(problem: &Problem, family: Family) -> Sentence {
         Problem::UnknownNode(ref text) => tr!("finding-unknown-node", text = plain(text, 20)),
         Problem::TooManyEntries(limit) => tr!("finding-too-many-entries", limit = limit),
         Problem::TooManyNodes(limit) => tr!("finding-too-many-nodes", limit = limit),
-        Problem::Invalid(ref error) => Sentence::from(language().wrong_input(error)).capital(),
+        Problem::Invalid(ref error) => Sentence::from(language().invalid_input(error)).capital(),
         Problem::NotElected => tr!("finding-not-elected"),
         Problem::Gap { index } => tr!("finding-gap", index = index_name(index)),
         Problem::TermDecreases { index, term, previous } => {

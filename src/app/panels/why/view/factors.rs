@@ -142,7 +142,7 @@ pub(super) fn sentence(session: &Session, factor: &Factor) -> Sentence {
                 message_id,
                 nodes = nodes,
                 duration = duration_text(duration_us),
-                entry_word = phrases.terminology.entry
+                entry_word = phrases.terminology().entry
             )
         }
         (Action::SetSyncInterval { interval_us, .. }, _) => {

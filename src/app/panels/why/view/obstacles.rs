@@ -56,6 +56,6 @@ pub(super) fn obstacle_sentence(
         to = phrases.nodes(receivers),
         count = count,
         messages = lost_messages_phrase(session, lost_messages),
-        entries_word = phrases.terminology.entries
+        entries_word = phrases.terminology().entries
     )
 }

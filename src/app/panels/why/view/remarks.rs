@@ -17,7 +17,7 @@ use crate::raft::{AnyNote, NoteCategory, QUORUM, ReplicaSet, RoleKind, Value};
 use crate::requests::{OpenRequest, Request, Wait};
 use crate::session::Session;
 use crate::sim::{Command, Property, TraceEventKind};
-use crate::text::{Phrases, Sentence};
+use crate::text::Sentence;
 use crate::{label, tr};
 
 /// Says what a node would have done under the standard rules.
@@ -25,7 +25,7 @@ fn deviation_sentence(session: &Session, difference: &Difference) -> Sentence {
     let terminology = wording::words(session);
     match difference {
         Difference::Decision(id, note) => {
-            let decision = to_clause(Phrases::standard(language(), terminology).note(*id, note));
+            let decision = to_clause(language().for_family(session.base().protocol.family()).note(*id, note));
             tr!("cause-standard-decision", decision = decision)
         }
         Difference::LeaderProtection(id, note, protection) => {

@@ -89,7 +89,7 @@ pub fn question(inquiry: &Inquiry, topic: Topic) -> Sentence {
     let entry_name = entry.map(|entry| unambiguous_entry_name(session, entry)).unwrap_or_default();
     match (topic, session.sim().violations().first()) {
         (Topic::Violation, Some(violation)) => {
-            let (property_name, _) = language().property(wording::words(session), violation.property);
+            let (property_name, _) = wording::phrases(session).property(violation.property);
             tr!("why-violation", property = property_name)
         }
         (Topic::Stall, _) => tr!("why-stall"),
@@ -215,7 +215,7 @@ pub fn link_sentence(inquiry: &Inquiry, chain_link: &Link) -> Sentence {
                 need = quorum_size,
                 voters = voters,
                 term = term,
-                entry_word = phrases.terminology.entry
+                entry_word = phrases.terminology().entry
             )
         }
         Event::Pending { request } => {
@@ -344,7 +344,7 @@ pub fn link_sentence(inquiry: &Inquiry, chain_link: &Link) -> Sentence {
                         node = node_name,
                         entry = name_entry(entry),
                         term = entry_term,
-                        entry_word = phrases.terminology.entry,
+                        entry_word = phrases.terminology().entry,
                         own_term = phrases.term(term)
                     )
                 }

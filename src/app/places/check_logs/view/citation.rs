@@ -38,5 +38,5 @@ impl fmt::Display for Citation {
 /// `n2.log:69`, or `Line 69` without a file.
 #[must_use]
 pub fn place(file: &str, line: u32) -> String {
-    if file.is_empty() { language().line(line) } else { format!("{file}:{line}") }
+    if file.is_empty() { language().line_name(line) } else { format!("{file}:{line}") }
 }

@@ -118,14 +118,15 @@ impl EndingWriter<'_> {
                 campaign.voters_with_reply(reply).iter().map(|id| node_name(self.trace, id)).collect();
             if !voter_names.is_empty() {
                 last_event.text = label!(
-                    "answer-join",
+                    "name-sentences",
                     first = last_event.text,
                     second = label!(message_id, nodes = voter_names.join(", "))
                 );
             }
         }
         if campaign.replies.is_empty() {
-            last_event.text = label!("answer-join", first = last_event.text, second = label!("trace-last-no-replies"));
+            last_event.text =
+                label!("name-sentences", first = last_event.text, second = label!("trace-last-no-replies"));
         }
         let node_names = |nodes: ReplicaSet| nodes.iter().map(|id| self.trace.names[id.index()].clone()).collect();
         LastEvent {

@@ -7,7 +7,7 @@ use super::replay::{node_name, plain};
 use crate::app::common::view::wording::language;
 use crate::raft::ReplicaId;
 use crate::text::log_event::{node, rpc_name};
-use crate::text::{Sentence, capital, fluent};
+use crate::text::{Sentence, capital};
 use crate::trace::{
     ActualContent, Calls, Detail, Entry, EventKind, Fault, FaultKind, Import, Kind, Suspect, Trace, Violation, evidence,
 };
@@ -115,7 +115,7 @@ fn describe_violation(trace: &Trace, Violation { fault, detail, term, suspect, .
         {
             fault!("trace-fault-replaced", index = index, committed = committed, sent = sent, term = term.unwrap_or(0))
         }
-        _ => language().wrong(fault),
+        _ => language().trace_fault(fault),
     }
 }
 
@@ -252,10 +252,10 @@ impl Finding {
             after_restart,
             text: plain(trace, &describe_violation(trace, violation)),
             rule: match violation.suspect {
-                Some(Suspect::RequestFields) => fluent::constant(language().code(), "trace-rule-last-entry"),
-                _ => language().rule_broken(fault.wrong),
+                Some(Suspect::RequestFields) => language().label("trace-rule-last-entry"),
+                _ => language().trace_rule(fault.wrong),
             },
-            handler: fluent::constant(language().code(), handler_message_id(violation, after_restart)),
+            handler: language().label(handler_message_id(violation, after_restart)),
             values: compared_values(trace, violation),
             evidence: evidence.iter().map(|&event_index| Citation::new(import, trace, event_index)).collect(),
             evidence_text: proof_steps(trace, calls, violation).iter().map(ProofStep::to_text).collect(),

@@ -3,8 +3,7 @@
 
 use super::duration::duration;
 use super::names::heading;
-use super::replay::{describe, joined_nodes, role_and_term, rpc, silent_label, stopped_label, words};
-use crate::app::common::view::wording::language;
+use super::replay::{describe, joined_nodes, phrases, role_and_term, rpc, silent_label, stopped_label};
 use crate::app::panels::sequence::view::content::{End, Event, Lifeline, Message, Sequence};
 use crate::app::stage::node_table::view::variables::{StateCell, StateTable, Variable};
 use crate::app::stage::timeline::view::leader_timeline::{Axis, LeaderTimeline};
@@ -50,7 +49,7 @@ pub fn state_table(replay: &Replay, previous_table: &StateTable) -> StateTable {
     add_row(&label!("state-role"), &|id, inferred_node| match role_of(id) {
         None if replay.is_silent(id) => Some(silent_label().to_owned()),
         None if inferred_node.is_down => Some(stopped_label().to_owned()),
-        role => Some(language().condition(words(replay), Some(role?), None).to_owned()),
+        role => Some(phrases(replay).node_state(Some(role?), None).to_owned()),
     });
     add_row(term_label, &|id, _| Some(term_of(id)?.to_string()));
     add_row(vote_label, &|id, inferred_node| name_if_current(id, inferred_node.voted));

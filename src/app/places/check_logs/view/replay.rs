@@ -13,7 +13,7 @@ use crate::app::stage::narration::view::summary::Narration;
 use crate::app::stage::timeline::view::leader_timeline::{Campaign, LeaderPeriod, LeaderTimeline};
 use crate::explain::Headline;
 use crate::raft::{Family, ReplicaId, ReplicaSet, RoleKind, Traffic};
-use crate::text::{Phrases, Sentence, Terminology, capital, fluent, log_event};
+use crate::text::{Phrases, Sentence, Terminology, capital, log_event};
 use crate::trace::{Format, InferredNode, Kind, Message, MessageInFlight, Replay, Trace};
 use crate::{label, tr};
 use std::rc::Rc;
@@ -30,7 +30,16 @@ pub fn words(replay: &Replay) -> &'static Terminology {
 }
 
 pub(crate) fn trace_terminology(trace: &Trace) -> &'static Terminology {
-    language().words(if trace.format == Format::Kafka { Family::KAFKA } else { Family::PAPER })
+    language().terminology_of(trace_family(trace))
+}
+
+/// The phrases for the protocol that wrote a trace.
+pub(super) fn phrases(replay: &Replay) -> Phrases {
+    language().for_family(trace_family(&replay.trace))
+}
+
+fn trace_family(trace: &Trace) -> Family {
+    if trace.format == Format::Kafka { Family::KAFKA } else { Family::PAPER }
 }
 
 /// A node's name in a sentence: `node 4` if the log only has a number.
@@ -45,12 +54,12 @@ fn names(trace: &Trace) -> Vec<String> {
 
 /// The word for a node that has logged nothing since the others lost contact with it.
 pub(crate) fn silent_label() -> &'static str {
-    fluent::constant(language().code(), "trace-silent")
+    language().label("trace-silent")
 }
 
 /// The word for a node that is down. A log does not always show whether it crashed or shut down.
 pub(crate) fn stopped_label() -> &'static str {
-    fluent::constant(language().code(), "trace-stopped")
+    language().label("trace-stopped")
 }
 
 /// A sentence about a trace as plain text.
@@ -120,7 +129,7 @@ pub fn scene(replay: &Replay) -> Scene {
         } else if is_unknown {
             ""
         } else {
-            language().condition(terminology, role, None)
+            phrases(replay).node_state(role, None)
         };
         let has_votes = role == Some(RoleKind::Candidate) && !inferred_node.granted.is_empty();
         let term = known_term.unwrap_or(0);
@@ -128,7 +137,7 @@ pub fn scene(replay: &Replay) -> Scene {
         Rc::new(Node {
             id,
             label: super::names::label(&replay.trace.names, name),
-            name: plain(&replay.trace, &language().replica_name(terminology, id, status, known_term, false, None)),
+            name: plain(&replay.trace, &phrases(replay).replica_name(id, status, known_term, false, None)),
             hint: String::new(),
             // A node whose role is unknown is drawn as unattached.
             role: role.or(is_unknown.then_some(RoleKind::Unattached)),
@@ -247,7 +256,7 @@ pub fn narration(replay: &Replay) -> Narration {
     };
     let mut leaders: Vec<_> = joined_nodes(replay).filter_map(leader_and_term).collect();
     leaders.sort_by_key(|&(_, term)| std::cmp::Reverse(term));
-    let sentence = |headline| Phrases::standard(language(), words(replay)).headline(&headline);
+    let sentence = |headline| phrases(replay).headline(&headline);
     let headline = match replay.leadership().and_then(|election| Some((election.leader?, election.term))) {
         // Two nodes lead the highest term, which violates Election Safety.
         _ if matches!(leaders[..], [(_, highest_term), (_, second_term), ..] if highest_term == second_term) => {
@@ -291,7 +300,7 @@ pub fn leadership_timeline(replay: &Replay) -> LeaderTimeline {
             _ => {
                 let labels = match election.term {
                     Some(term) => {
-                        language().reign(words(replay), node, term).map(|labels| plain(&replay.trace, &labels))
+                        phrases(replay).leadership_labels(node, term).map(|labels| plain(&replay.trace, &labels))
                     }
                     None => std::array::from_fn(|_| node_name(&replay.trace, node)),
                 };

@@ -11,7 +11,7 @@ use crate::app::stage::node_table::ui::legend::appearance;
 use crate::app::stage::node_table::view::columns::SlotState;
 use crate::label;
 use crate::raft::RoleKind;
-use crate::text::LegendSymbol;
+use crate::text::{LegendSection, LegendSymbol};
 use yew::prelude::*;
 
 /// The radius of the nodes on this page.
@@ -155,7 +155,7 @@ pub fn help_page(found_term: Option<usize>) -> Html {
             </li>
         }
     };
-    let symbol_group = |(heading, symbols): &(&'static str, &'static [(LegendSymbol, &'static str, &'static str)])| {
+    let symbol_group = |(heading, symbols): &LegendSection| {
         html! {
             <section>
                 <h2>{ *heading }</h2>
@@ -173,15 +173,15 @@ pub fn help_page(found_term: Option<usize>) -> Html {
             </>
         }
     };
-    let (keys_heading, shortcuts) = language().keys();
+    let shortcuts = language().shortcuts();
     html! {
         <>
             <h1 class="headline" tabindex="-1">{ label!("navigation-help") }</h1>
             <p class="note version">{ label!("manual-version", version = env!("CARGO_PKG_VERSION")) }</p>
             { manual::links(&[manual::CONTENTS, manual::SANDBOX]) }
-            { for language().signs().iter().map(symbol_group) }
+            { for language().legend().iter().map(symbol_group) }
             <section>
-                <h2>{ keys_heading }</h2>
+                <h2>{ label!("key-heading") }</h2>
                 <dl class="keys">{ for shortcuts.iter().map(key) }</dl>
             </section>
             { super::glossary::glossary(found_term) }

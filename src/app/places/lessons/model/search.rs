@@ -17,7 +17,7 @@ use crate::practice::Kind;
 use crate::raft::checks::ProtocolRule;
 use crate::raft::{Family, ProtocolSettings, QUORUM, Variant};
 use crate::scenario::Run;
-use crate::text::{LanguageInfo, TONGUES, fluent};
+use crate::text::{LANGUAGES, Language, fluent};
 
 /// A part of the simulator that a search result opens.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -132,14 +132,14 @@ impl Scope {
     }
 }
 
-/// The languages whose wording is available. `TONGUES` lists all languages.
-fn loaded_languages() -> impl Iterator<Item = &'static LanguageInfo> {
-    TONGUES.iter().filter(|language| fluent::is_available(language.code))
+/// The languages whose wording is available. `LANGUAGES` lists all languages.
+fn loaded_languages() -> impl Iterator<Item = &'static Language> {
+    LANGUAGES.iter().filter(|language| fluent::is_available(language.code))
 }
 
 /// The text of a Fluent id in every loaded language, each on a line of its own.
 fn translations(id: &str) -> String {
-    loaded_languages().map(|language| fluent::format(language.code, id, &[]).plain(&[]) + "\n").collect()
+    loaded_languages().map(|language| label!(for language.phrases(), id) + "\n").collect()
 }
 
 #[derive(Default)]
@@ -295,7 +295,7 @@ impl Search {
     }
 
     fn add_glossary(&mut self) {
-        let glossaries: Vec<_> = loaded_languages().map(|language| all_terms(language.catalogue)).collect();
+        let glossaries: Vec<_> = loaded_languages().map(|language| all_terms(language.phrases())).collect();
         for term in glossary(language()) {
             let (mut names, mut meanings) = (String::new(), String::new());
             for translation in glossaries.iter().map(|terms| &terms[term.number]) {
@@ -315,13 +315,13 @@ impl Search {
     fn add_rules(&mut self) {
         for family in Family::ALL {
             for &(topic, rules) in family.rulebook() {
-                let (topic, protocol) = (format!("topic-{topic}"), language().words(family).protocol);
+                let (topic, protocol) = (format!("topic-{topic}"), language().terminology_of(family).protocol);
                 for &rule in rules {
                     // A rule that can be disabled is also found by the label of its switch.
                     let switch_labels = rule
                         .switch
                         .into_iter()
-                        .flat_map(|name| loaded_languages().map(|language| language.catalogue.switch(name)));
+                        .flat_map(|name| loaded_languages().map(|language| language.phrases().rule_label(name)));
                     let switch_labels: String = switch_labels.map(|name| format!("{name}\n")).collect();
                     let keywords = format!("{switch_labels}{}{protocol} {}", translations(&topic), rule.source);
                     let detail = format!("{protocol} · {} · {}", label!(&topic), rule.source);

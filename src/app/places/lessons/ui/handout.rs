@@ -69,7 +69,8 @@ pub fn lesson_sheet(course: &Course, session: &Session) -> Html {
         let node_answer = course
             .answer(chapter_index)
             .filter(|response| wording.choices.is_empty() && matches!(response, StudentResponse::Node(_)));
-        let node_name = node_answer.map(|response| wording::plain(session, &language().guess(response, &[]).capital()));
+        let node_name =
+            node_answer.map(|response| wording::plain(session, &language().student_response(response, &[]).capital()));
         html! {
             <li>
                 <b>{ node_name.map(|node_name| format!("{node_name} ")) }</b>
@@ -81,7 +82,7 @@ pub fn lesson_sheet(course: &Course, session: &Session) -> Html {
         <section class="sheet">
             <h1>{ course.title().to_owned() }</h1>
             <ol>{ for course.all_questions().map(question_item) }</ol>
-            <h2>{ language().answers(course.variant() + 1) }</h2>
+            <h2>{ language().answers_heading(course.variant() + 1) }</h2>
             <ol>{ for course.all_questions().map(answer_item) }</ol>
         </section>
     }

@@ -75,7 +75,8 @@ fn setting_fields(
             </label>
         }
     };
-    let protocols = ProtocolName::ALL.map(|name| (name, language().words(name.into()).protocol.to_owned())).into();
+    let protocols =
+        ProtocolName::ALL.map(|name| (name, language().terminology_of(name.into()).protocol.to_owned())).into();
     let family = row.protocol.or(placeholders.protocol).map_or(current_family, Family::from);
     let rule_changes = ProtocolSettings::possible_changes(family)
         .into_iter()

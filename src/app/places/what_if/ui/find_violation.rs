@@ -35,7 +35,7 @@ fn select_field(label: String, options: &[String], selected: usize, is_disabled:
 /// being shrunk.
 pub fn found_run(counterexample: &Counterexample, is_done: bool, on_open: &Callback<String>) -> Html {
     let Counterexample { link, description, action_count, event_count: events, .. } = counterexample;
-    let size_after_shrinking = language().made_small(*action_count, *events, is_done);
+    let size_after_shrinking = language().shrink_progress(*action_count, *events, is_done);
     let onclick = click_handler(link.clone(), on_open);
     html! {
         <>
@@ -96,7 +96,9 @@ pub fn panel(
     // There is a status while the worker searches (`Looks`) and after it has crashed (`Broke`), but none while it is
     // idle (`Rests`) or shrinks a run.
     let status_text = match search.progress {
-        Progress::Searching { events, runs, events_per_second } => language().hunted(events, runs, events_per_second),
+        Progress::Searching { events, runs, events_per_second } => {
+            language().search_progress(events, runs, events_per_second)
+        }
         Progress::Crashed => label!("search-failed"),
         Progress::Idle | Progress::Shrinking => String::new(),
     };

@@ -97,7 +97,7 @@ fn verdict(what_if: &WhatIf) -> Html {
                 { heading(Impact::Unsafe) }
                 <p class="says">{ counterexample.description.clone() }</p>
                 if matches!(what_if.activity, WorkerActivity::Searching(_)) {
-                    <p class="note">{ language().made_small(counterexample.action_count, counterexample.event_count, false) }</p>
+                    <p class="note">{ language().shrink_progress(counterexample.action_count, counterexample.event_count, false) }</p>
                 }
             </>
         },
@@ -182,7 +182,7 @@ pub fn tab(what_if: &WhatIf, context: &PanelContext<'_>, send: &Callback<WhatIfM
                     // The change disables a rule, whose text `language().switch` returns.
                     <dl class="comparison">
                         <dt>{ label!("what-if-standard-rule") }</dt>
-                        <dd>{ language().switch(rule_change.name) }</dd>
+                        <dd>{ language().rule_label(rule_change.name) }</dd>
                     </dl>
                 }
                 if !has_verdict {

@@ -113,5 +113,5 @@ pub fn finding(report: &Report, measure: Measure, node_names: &[String]) -> Stri
     };
     let sentences =
         opening_sentences.into_iter().chain(compare_medians(report, measure)).map(|text| crate::text::capital(&text));
-    sentences.reduce(|first, second| label!("answer-join", first = first, second = second)).unwrap_or_default()
+    sentences.reduce(|first, second| label!("name-sentences", first = first, second = second)).unwrap_or_default()
 }

@@ -95,7 +95,7 @@ pub fn defaults(preset: Preset, base: &Run) -> String {
 pub fn setting(setting: &Setting) -> String {
     let format_range = |[min, max]: [u32; 2]| if min == max { min.to_string() } else { format!("{min}–{max}") };
     let value_labels = [
-        setting.protocol.map(|name| language().words(name.into()).protocol.to_owned()),
+        setting.protocol.map(|name| language().terminology_of(name.into()).protocol.to_owned()),
         setting.nodes.map(|count| label!("experiment-nodes", count = count)),
         setting.election_timeout_ms.map(|bounds_ms| label!("experiment-timeout", range = format_range(bounds_ms))),
         setting.latency_ms.map(|bounds_ms| label!("experiment-latency", range = format_range(bounds_ms))),

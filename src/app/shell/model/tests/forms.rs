@@ -263,7 +263,7 @@ fn an_invalid_seed_is_refused_with_a_reason_and_changes_nothing() {
         start_with_seed(&mut tab, seed);
         let draft = tab.page().panels.new_cluster.settings_draft.as_ref().expect(seed);
         assert!(
-            current_language().catalogue.wrong_input(draft.error.as_ref().expect(seed)).contains("integer"),
+            current_language().phrases().invalid_input(draft.error.as_ref().expect(seed)).contains("integer"),
             "{seed}"
         );
         assert_eq!(tab.moment(), moment, "{seed}");

@@ -16,7 +16,7 @@ fn enter(tab: &mut BrowserTab, fragment: &str) {
 #[track_caller]
 fn assert_called_damaged(tab: &BrowserTab, fragment: &str) {
     let current::CurrentRun::InvalidLink(error) = tab.page().runs.current() else { panic!("{fragment} shows a run") };
-    assert_eq!(current_language().catalogue.bad_link(error).0, "This link is incomplete or damaged", "{fragment}");
+    assert_eq!(current_language().phrases().invalid_link(error).0, "This link is incomplete or damaged", "{fragment}");
 }
 
 #[test]

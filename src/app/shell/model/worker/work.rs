@@ -113,7 +113,7 @@ fn to_counterexample(found_run: &FoundRun) -> Counterexample {
         let is_single_event = false;
         let headline = wording::plain(&session, &narration(&session, is_single_event).headline);
         let Some(violation) = session.sim().violations().first() else { return headline };
-        let (property, _) = wording::language().property(wording::words(&session), violation.property);
+        let (property, _) = wording::phrases(&session).property(violation.property);
         crate::label!("search-violated", property = property, headline = headline)
     });
     let (action_count, event_count) = (run.commands.len(), run.position);

@@ -44,14 +44,14 @@ impl Callout {
         let first = callouts[first_index].clone()?;
         let statement = |index: usize| match &callouts[index] {
             Some(callout) => {
-                Some(language().both(&callout.with_role_change(callout.result.clone()), &callout.explanation()))
+                Some(language().join_texts(&callout.with_role_change(callout.result.clone()), &callout.explanation()))
             }
             None => elections::new_role(session, &replay.inputs[index], first.node),
         };
         let mut earlier_statements: Vec<_> = (0..first_index).filter_map(statement).collect();
         earlier_statements.extend(first.role_change.clone());
         Some(Self {
-            role_change: earlier_statements.into_iter().reduce(|text, next| language().both(&text, &next)),
+            role_change: earlier_statements.into_iter().reduce(|text, next| language().join_texts(&text, &next)),
             later_statements: (first_index + 1..callouts.len()).filter_map(statement).collect(),
             ..first
         })
@@ -162,7 +162,9 @@ impl Callout {
 
     /// Puts the change of role, if there is one, before `result`.
     fn with_role_change(&self, result: String) -> String {
-        self.role_change.as_ref().map_or_else(|| result.clone(), |role_change| language().both(role_change, &result))
+        self.role_change
+            .as_ref()
+            .map_or_else(|| result.clone(), |role_change| language().join_texts(role_change, &result))
     }
 
     /// The results, with a check mark or a cross before a plain yes or no.
@@ -187,7 +189,7 @@ impl Callout {
             .chain(self.standard_outcome.clone())
             .chain(told)
             .chain(untold);
-        additions.fold(self.reason.text.clone(), |text, addition| language().both(&text, &addition))
+        additions.fold(self.reason.text.clone(), |text, addition| language().join_texts(&text, &addition))
     }
 
     /// The callout with its speaker, for use outside the picture.

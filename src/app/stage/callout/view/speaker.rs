@@ -51,7 +51,7 @@ impl Speaker<'_> {
         wording::words(self.session)
     }
 
-    pub fn phrases(self) -> Phrases<'static> {
+    pub fn phrases(self) -> Phrases {
         wording::phrases(self.session)
     }
 

@@ -4,7 +4,7 @@
 //! question.
 
 use super::content::{BeatText, Button, ButtonStyle, Card};
-use crate::app::common::view::wording::{self, language};
+use crate::app::common::view::wording::language;
 use crate::app::stage::playback::model::player::PlaybackMsg;
 use crate::app::stage::run::model::context::RunContext;
 use crate::app::stage::run::model::effect::Effect;
@@ -32,7 +32,7 @@ fn beat_text(passage: Passage<'_>, course: &Course, session: &Session) -> Option
     // `with_arts` links each glossary term that the earlier text has not used yet.
     let earlier_text = [course.said_before(), earlier_sentences.clone()].concat();
     let [before_phrase, after_phrase] =
-        [before_phrase, after_phrase].map(|text| language().with_arts(wording::words(session), &earlier_text, text));
+        [before_phrase, after_phrase].map(|text| language().link_glossary_terms(&earlier_text, text));
     Some(BeatText {
         earlier_sentences: earlier_sentences.into_iter().map(str::to_owned).collect(),
         text_before: before_phrase,

@@ -99,8 +99,8 @@ pub fn title(run: RunContext<'_>, session: &Session) -> String {
     let chosen_text = run.lesson_player.answer().and_then(choice_text);
     let is_answer_revealed = chosen_text.is_some() || session.begun() > question.position;
     match (chosen_text, question.right.filter(|_| is_answer_revealed).and_then(|index| choice_text(index.into()))) {
-        (chosen_text, Some(correct_text)) => language().right_is(chosen_text.as_deref(), &correct_text),
-        (Some(chosen_text), None) => language().you_said(&chosen_text),
+        (chosen_text, Some(correct_text)) => language().answer_feedback(chosen_text.as_deref(), &correct_text),
+        (Some(chosen_text), None) => language().your_answer(&chosen_text),
         (None, None) => plain(&question.text, TEXT_CHARS_MAX),
     }
 }
@@ -226,7 +226,7 @@ impl LessonChapter<'_> {
             question: awaits_answer.then(|| question_text.clone()),
             answered_question: Some(question_text)
                 .filter(|text| !text.is_empty() && !awaits_answer && course.stage() != Stage::Told),
-            short_answer: self.missed_choice().map(|answer| language().right_is(None, answer)),
+            short_answer: self.missed_choice().map(|answer| language().answer_feedback(None, answer)),
             instruction: match course.selectable_choices() {
                 Some([Condition::Committed { .. }, ..]) => Some(label!("lessons-select-entry")),
                 Some(_) => Some(label!("lessons-select-node-or-choice")),
@@ -256,7 +256,7 @@ impl LessonChapter<'_> {
         if let Some((note, rule)) = course.closing_note().and_then(|text| text.split_once(&label!("lessons-rule")))
             && !self.is_playing
         {
-            card.rule = Some(language().with_arts(wording::words(self.session), &course.said_before(), rule));
+            card.rule = Some(language().link_glossary_terms(&course.said_before(), rule));
             card.footnote = Some(note.trim_end().to_owned());
         }
         card.needs_text = course.has_task() && card.verdict.is_some();
@@ -291,11 +291,11 @@ impl LessonChapter<'_> {
         let remark = self.course.correction()?;
         let Some(id) = self.course.flag() else {
             // A statement that was put in the wrong order is not quoted.
-            let guess = self.chosen_text().map(|guess| language().you_said(guess));
-            return Some(guess.map_or_else(|| remark.to_owned(), |guess| language().both(&guess, remark)));
+            let guess = self.chosen_text().map(|guess| language().your_answer(guess));
+            return Some(guess.map_or_else(|| remark.to_owned(), |guess| language().join_texts(&guess, remark)));
         };
         let node = wording::plain(self.session, &language().who(id));
-        Some(language().both(&label!("quiz-node-guess", guess = node.as_str()), &remark.replace("{node}", &node)))
+        Some(language().join_texts(&label!("quiz-node-guess", guess = node.as_str()), &remark.replace("{node}", &node)))
     }
 
     /// The explanation of the answer. After a wrong choice, the headline gives the answer, so a first sentence
@@ -347,7 +347,7 @@ impl LessonChapter<'_> {
         if let Some(outcome) = attempt.failure() {
             let mut reason = challenge::failure_text(outcome, challenge_text, self.session);
             if matches!(outcome, Outcome::OutOfTime | Outcome::OutOfActions) {
-                reason = language().both(
+                reason = language().join_texts(
                     &reason,
                     &unmet_goal.unwrap_or_else(|| headline_with_reason(self.session).plain(self.session.names())),
                 );
@@ -357,7 +357,7 @@ impl LessonChapter<'_> {
             match challenge_text.wrong_settings.get(attempt.setting_index) {
                 Some(remark) if !remark.is_empty() && !has_acted => reason.clone_from(remark),
                 _ if attempt.obstacle_position() == Some(self.session.position()) => {
-                    reason = language().both(&reason, &label!("challenge-obstacle"));
+                    reason = language().join_texts(&reason, &label!("challenge-obstacle"));
                 }
                 _ => {}
             }
@@ -368,7 +368,7 @@ impl LessonChapter<'_> {
         let unmet_goal = if self.has_tried && !self.awaits_result { unmet_goal } else { None };
         // Hints are numbered from 1, and 0 means that none is shown.
         if let Some(hint) = attempt.hint_number.checked_sub(1).and_then(|index| challenge_text.hints.get(index)) {
-            let text = unmet_goal.map_or_else(|| hint.clone(), |unmet_goal| language().both(&unmet_goal, hint));
+            let text = unmet_goal.map_or_else(|| hint.clone(), |unmet_goal| language().join_texts(&unmet_goal, hint));
             (card.verdict, card.text) = (Some(Verdict::Neutral), text.into());
         } else if let Some(unmet_goal) = unmet_goal {
             card.text = challenge::progress_text(self.session, &unmet_goal).into();
@@ -403,8 +403,8 @@ impl LessonChapter<'_> {
             (StudentResponse::Did, _) => (Verdict::Correct, label!("lessons-you-did-it")),
             // Several nodes would have been right, so the text names one as an example.
             (_, Some(answer)) if course.has_other_answers() && !is_correct => {
-                let [guess, answer] =
-                    [response, answer].map(|node| wording::plain(self.session, &language().guess(node, &[])));
+                let [guess, answer] = [response, answer]
+                    .map(|node| wording::plain(self.session, &language().student_response(node, &[])));
                 match response {
                     StudentResponse::Node(_) if !has_correction => {
                         (graded_verdict, label!("quiz-nodes-wrong", guess = guess, answer = answer))
@@ -420,7 +420,7 @@ impl LessonChapter<'_> {
                 // `None` if the student skipped the question, and `Some(None)` if their answer was not a node.
                 let guess = (response != StudentResponse::ShowMe).then(|| node(response));
                 let quoted_guess = if has_correction { None } else { guess };
-                let sentence = language().guessed(quoted_guess, correct_response.and_then(node), is_correct);
+                let sentence = language().node_feedback(quoted_guess, correct_response.and_then(node), is_correct);
                 (
                     if guess.is_some() { graded_verdict } else { Verdict::Neutral },
                     wording::plain(self.session, &sentence),
@@ -430,10 +430,10 @@ impl LessonChapter<'_> {
             (_, Some(_)) => {
                 let answer = self.missed_choice()?;
                 match self.chosen_text() {
-                    Some(_) if has_correction => (graded_verdict, language().right_is(None, answer)),
-                    Some(guess) => (graded_verdict, language().right_is(Some(guess), answer)),
+                    Some(_) if has_correction => (graded_verdict, language().answer_feedback(None, answer)),
+                    Some(guess) => (graded_verdict, language().answer_feedback(Some(guess), answer)),
                     None if self.text_starts_with_answer(answer) => (Verdict::Neutral, String::new()),
-                    None => (Verdict::Neutral, language().right_is(None, answer)),
+                    None => (Verdict::Neutral, language().answer_feedback(None, answer)),
                 }
             }
             // There is no single correct answer. Only a lesson's task on the run gets a headline, which presents what
@@ -478,9 +478,9 @@ impl LessonChapter<'_> {
             .map_or((&*full_text, None), |(text, rule)| (text, Some(rule)));
         // `with_arts` links each glossary term that the earlier text has not used yet.
         let mut earlier_text = course.said_before();
-        let linked_text = language().with_arts(wording::words(session), &earlier_text, text.trim_end());
+        let linked_text = language().link_glossary_terms(&earlier_text, text.trim_end());
         earlier_text.push(text);
-        (linked_text, rule.map(|rule| language().with_arts(wording::words(session), &earlier_text, rule)))
+        (linked_text, rule.map(|rule| language().link_glossary_terms(&earlier_text, rule)))
     }
 
     /// The choices of a multiple-choice question. If they are to be put in order, those already placed are omitted.

@@ -41,7 +41,7 @@ pub fn failure_text(outcome: Outcome, wording: &ChallengeWording, session: &Sess
 pub fn unmet_goal_text(attempt: &Attempt, wording: &ChallengeWording, session: &Session) -> Option<String> {
     let unmet_text = wording.lacks.get(attempt.unmet_check(session)?)?;
     let Some(reason) = near_miss(&attempt.challenge, session) else { return Some(unmet_text.clone()) };
-    Some(language().both(unmet_text, &reason))
+    Some(language().join_texts(unmet_text, &reason))
 }
 
 /// Names the student's latest action, or the election that followed it, before saying what is `missing`.
@@ -49,7 +49,7 @@ pub fn progress_text(session: &Session, missing: &str) -> String {
     let last_action = session.actions().iter().rfind(|action| !action.is_planned && action.step < session.position());
     match latest_action_or_win(session).zip(last_action) {
         Some((milestone, action)) if milestone.position > action.step => {
-            language().both(&label!("lessons-so-far", step = milestone.name), missing)
+            language().join_texts(&label!("lessons-so-far", step = milestone.name), missing)
         }
         _ => missing.to_owned(),
     }

@@ -52,7 +52,7 @@ pub fn describe(session: &Session, subject: Selected) -> Option<Description> {
         Selected::EntryOn(id, offset) => (entry_name(offset), wording::entry(session, id, offset)?),
         Selected::Link(from, to) => {
             let state_text = language().link_state(sim.is_cut(from, to), sim.is_blocked(from, to));
-            (wording::plain(session, &language().link(from, to)), state_text.into())
+            (wording::plain(session, &language().link_name(from, to)), state_text.into())
         }
         Selected::Client(number) => {
             let name = client(session, number)?.name;
@@ -61,7 +61,7 @@ pub fn describe(session: &Session, subject: Selected) -> Option<Description> {
         Selected::Partition => {
             let sides = Some(partition_sides(sim)).filter(|sides| sides.len() > 1)?;
             // `water` is the sentence that lists the sides of a partition.
-            (label!("page-heal-partition"), language().water(&sides))
+            (label!("page-heal-partition"), language().partition_sides(&sides))
         }
     };
     Some(Description { name, reason })

@@ -217,9 +217,9 @@ fn hint(session: &Session, id: ReplicaId, timer: Option<TimerRing>) -> String {
     let sim = session.sim();
     let groups = sim.groups();
     let same_side = || sim.ids().filter(|other| groups.of(*other) == groups.of(id)).collect();
-    let timeout_sentence = timer.map(|timer_ring| language().patience(timer_ring.due_us));
+    let timeout_sentence = timer.map(|timer_ring| language().timeout_due(timer_ring.due_us));
     let is_partitioned = groups.last() > 0;
-    let side_sentence = is_partitioned.then(|| language().island(same_side()));
+    let side_sentence = is_partitioned.then(|| language().same_side(same_side()));
     let sentences: Vec<String> =
         timeout_sentence.iter().chain(&side_sentence).map(|sentence| wording::plain(session, sentence)).collect();
     sentences.join(", ")
@@ -257,7 +257,10 @@ pub(crate) fn blank_node(session: &Session, id: ReplicaId, name: String) -> Node
 /// list it as a voter. That does not apply to KRaft (`pulls`).
 pub(super) fn is_voter(sim: &Sim, id: ReplicaId) -> bool {
     let lists_as_voter = |other| sim.votes(other).is_some_and(|votes| votes.voters.contains(id));
-    let leader = sim.status(id).filter(|_| !language().words_of(sim).pulls).and_then(|status| status.leader);
+    let leader = sim
+        .status(id)
+        .filter(|_| !language().terminology_of(sim.settings().protocol.family()).pulls)
+        .and_then(|status| status.leader);
     let is_leading = |other| sim.replica(other).is_some_and(|replica| replica.status().role == RoleKind::Leader);
     sim.is_voter(id) || lists_as_voter(id) && leader.is_some_and(|leader| is_leading(leader) && lists_as_voter(leader))
 }
@@ -287,20 +290,19 @@ pub(crate) fn local_node(session: &Session, id: ReplicaId, is_voter: bool) -> No
 /// The same, with its part in the configuration given.
 fn member_node(session: &Session, id: ReplicaId, is_voter: bool, is_learner: bool) -> Node {
     let sim = session.sim();
-    let terminology = wording::words(session);
+    let phrases = language().for_family(session.sim().settings().protocol.family());
+    let terminology = phrases.terminology();
     let replica = sim.replica(id);
     let role = replica.map(|replica| replica.status().role);
     let term = sim.status(id).map_or(0, |status| status.epoch);
     let is_observer = !is_voter;
     let state_word = match role {
         Some(RoleKind::Follower | RoleKind::Unattached) if is_observer && is_learner => {
-            crate::text::fluent::constant(wording::selected_language().code, "table-learner")
+            language().label("table-learner")
         }
         Some(RoleKind::Follower | RoleKind::Unattached) if is_observer => terminology.observer,
-        None if sim.fault(id).is_some() => {
-            crate::text::fluent::constant(wording::selected_language().code, "value-failed")
-        }
-        _ => language().condition(terminology, role, sim.ended(id)),
+        None if sim.fault(id).is_some() => language().label("value-failed"),
+        _ => phrases.node_state(role, sim.ended(id)),
     };
     let votes = match (role, replica) {
         (Some(RoleKind::Candidate | RoleKind::Prospective), Some(replica)) => {
@@ -309,7 +311,7 @@ fn member_node(session: &Session, id: ReplicaId, is_voter: bool, is_learner: boo
         }
         _ => None,
     };
-    let name = language().replica_name(terminology, id, state_word, Some(term), sim.is_paused(id), None);
+    let name = phrases.replica_name(id, state_word, Some(term), sim.is_paused(id), None);
     Node {
         role,
         state_word,
@@ -355,7 +357,7 @@ fn links(session: &Session) -> Vec<Link> {
         if sim.is_cut(from, to) {
             links.push(Link { from, to, latency_text: None });
         } else if conditions.latency_min_us > initial_conditions.latency_max_us.saturating_mul(2) {
-            links.push(Link { from, to, latency_text: Some(language().span(conditions.latency_max_us)) });
+            links.push(Link { from, to, latency_text: Some(language().short_duration(conditions.latency_max_us)) });
         }
     }
     links
@@ -391,12 +393,12 @@ pub(crate) fn client(session: &Session, client_number: u8) -> Option<Client> {
     // For a screen reader, the client is described by its last request and what it knows of the outcome.
     let accessible_name = match last_request.map(|request| (request.want, request)) {
         Some((ClientOperation::Read, _)) => crate::label!("client-last-read"),
-        Some((ClientOperation::Register, _)) | None => language().client_knows(None),
+        Some((ClientOperation::Register, _)) | None => language().client_status(None),
         Some((ClientOperation::Add { .. }, request)) => {
-            language().client_knows(Some((crate::label!("client-increment"), request.outcome)))
+            language().client_status(Some((crate::label!("client-increment"), request.outcome)))
         }
         Some((ClientOperation::Set, request)) => {
-            language().client_knows(Some((language().write(request.key, request.value), request.outcome)))
+            language().client_status(Some((language().write(request.key, request.value), request.outcome)))
         }
     };
     Some(Client {

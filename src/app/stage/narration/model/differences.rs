@@ -1,7 +1,7 @@
 //! Says how two runs differ: the two sides of a comparison, or a run with other options and its original.
 
 use crate::app::common::view::options::differing_options;
-use crate::app::common::view::wording::{self, language};
+use crate::app::common::view::wording;
 use crate::app::stage::narration::view::deviations::{RunPair, describe_deviations};
 use crate::app::stage::narration::view::headline::headline;
 use crate::app::stage::run::model::comparison::{ComparedRun, ComparisonTarget};
@@ -36,7 +36,7 @@ fn of_comparison(session: &Session, compared_run: &ComparedRun, is_paused: bool)
     if compared_run.target() != ComparisonTarget::Protocol {
         return Vec::from_iter(parting_of_branches(session, compared_run));
     }
-    let rules = label!("repeat-in-protocol", protocol = language().words_of(repeated.sim()).protocol);
+    let rules = label!("repeat-in-protocol", protocol = wording::words(repeated).protocol);
     let deviations = compared_run.deviations(session, is_paused);
     describe_deviations(RunPair { original: session, repeated }, rules, &deviations, deviations.len())
 }

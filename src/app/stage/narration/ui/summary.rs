@@ -235,7 +235,7 @@ pub fn panel(
         Edit::Act(Command::RunNow { event: EventName::Timer { timer, .. } }) if timer.kind == TimerKind::Linger => {
             label!("page-undo")
         }
-        Edit::Act(command) | Edit::Plan(command) => language().undo(command).to_owned(),
+        Edit::Act(command) | Edit::Plan(command) => language().undo_label(command).to_owned(),
         Edit::Name(_) | Edit::Remove(_) | Edit::Search => label!("page-undo"),
     });
 

@@ -86,7 +86,7 @@ impl Answer {
                 "answer-committed-later",
                 term = term_name,
                 later = phrases.term(latest_term),
-                entry_word = phrases.terminology.entry
+                entry_word = phrases.terminology().entry
             )
         } else {
             tr!("answer-committed", term = term_name, count = holders(sim, write.offset, write.entry).len())

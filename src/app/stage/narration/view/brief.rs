@@ -70,26 +70,23 @@ fn change_context(session: &Session, step: u64, change: Change) -> ChangeContext
     let active_voters: ReplicaSet =
         sim.ids().filter(|&id| is_running(&id) && !sim.is_paused(id) && sim.is_voter(id)).collect();
     ChangeContext {
-        // A quorum is `need` out `of` all voters, and `left` of them are still active.
-        need: voters.needed_with(active_voters),
-        of: voters.all().len(),
-        left: active_voters.len(),
+        quorum_size: voters.needed_with(active_voters),
+        voter_count: voters.all().len(),
+        running_voter_count: active_voters.len(),
         role: changed_node(change).and_then(|id| sim.replica(id)).map(|replica| replica.status().role),
         epoch: status.map_or(0, |status| status.epoch),
         leader: known_leader.filter(is_running),
-        // A leader that the node still believes in, although it is down.
-        late: known_leader.filter(|leader| !is_running(leader)),
+        stopped_leader: known_leader.filter(|leader| !is_running(leader)),
         write,
         // The newest entry can never be committed.
-        is_in_vain: newest_entry.is_some_and(|(offset, entry)| is_lost(sim, offset, entry)),
+        is_conflicting: newest_entry.is_some_and(|(offset, entry)| is_lost(sim, offset, entry)),
         has_new_voters: matches!(
             newest_entry,
             Some((_, Entry { payload: Payload::Voters { .. } | Payload::Members { .. }, .. }))
         ),
-        // The network is fully connected.
-        is_whole: sim.is_whole(),
+        is_connected: sim.is_whole(),
         // Commands that came with a link or a lesson are not the user's, and cannot be undone.
-        is_by_hand: session.to_undo().is_some()
+        is_forced: session.to_undo().is_some()
             && session.trace_at(step).is_some_and(|trace| is_forced_timeout(trace.events)),
     }
 }
@@ -141,7 +138,7 @@ fn followers_brief(sim: &Sim, leader: ReplicaId, term: u32) -> Sentence {
 fn role_brief(session: &Session, input: &Input, context: &ChangeContext) -> Option<Sentence> {
     let sim = session.sim();
     let is_leading = |leader| sim.status(leader).is_some_and(|status| status.role == RoleKind::Leader);
-    match (input.source, context.leader, context.late) {
+    match (input.source, context.leader, context.stopped_leader) {
         (InputSource::Message(_), Some(leader), _)
             if context.role == Some(RoleKind::Follower) && is_leading(leader) =>
         {
@@ -252,7 +249,9 @@ fn specific_brief(session: &Session, change: Change, input: &Input, context: &Ch
         }
         Change::Role(_) => role_brief(session, input, context)?,
         // Enough voters may be running, and yet be unable to reach each other.
-        Change::Stopped(id) if !session.sim().is_whole() && context.left == context.need && !is_pause => {
+        Change::Stopped(id)
+            if !session.sim().is_whole() && context.running_voter_count == context.quorum_size && !is_pause =>
+        {
             describe_node("brief-down", id)
         }
         Change::Started(id) if is_first_start(session, id) => describe_node("brief-new-node", id),

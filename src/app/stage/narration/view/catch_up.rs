@@ -22,7 +22,7 @@ fn about_snapshot(moment: &Moment<'_>, message_id: &str, end_offset: u64) -> Opt
 
 /// `None` once the snapshot has arrived, or if it cannot.
 fn snapshot_under_way(moment: &Moment<'_>, reached: &Reached, leader: ReplicaId, to: ReplicaId) -> Option<Statement> {
-    let (sim, terminology) = (moment.sim, moment.phrases.terminology);
+    let (sim, terminology) = (moment.sim, moment.phrases.terminology());
     // A KRaft leader sends its snapshot to a node with an empty log even if it has discarded nothing.
     let leader_start = Some(sim.log(leader)?.start().end_offset).filter(|&start| start > 0)?;
     let is_under_way = is_running(sim, to) && !sim.is_blocked(leader, to) && !all_caught_up(moment).contains(to);

@@ -66,7 +66,7 @@ fn obstacle_clauses(
         VoteObstacle::PausedWithoutLink => "election-paused-without-link",
         VoteObstacle::Silent => "election-silent",
     };
-    vec![tr!(message_id, nodes = phrases.nodes(voters), count = voters.len(), term_word = phrases.terminology.epoch)]
+    vec![tr!(message_id, nodes = phrases.nodes(voters), count = voters.len(), term_word = phrases.terminology().epoch)]
 }
 
 /// All the reasons for a defeat, as clauses.

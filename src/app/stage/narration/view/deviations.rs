@@ -51,7 +51,7 @@ fn failure_reason(repeated: &Session, failure: Failure) -> (Option<ReplicaId>, S
         Failure::Hindered(Hindrance::NoMessage { from, to }) => {
             (None, tr!("repeat-no-message", from = node_name(from), to = node_name(to)))
         }
-        Failure::Hindered(Hindrance::Rejected(error)) => (None, language().cannot(&error)),
+        Failure::Hindered(Hindrance::Rejected(error)) => (None, language().command_error(&error)),
         Failure::Hindered(Hindrance::RunIsFull) => (None, tr!("repeat-full")),
         Failure::LeaderOutOfReach => (None, tr!("repeat-leader-out-of-reach")),
         Failure::Refused { request: RefusedRequest::UnfinishedTransfer { to }, .. } => {

@@ -7,14 +7,14 @@ use crate::text::{Phrases, Sentence};
 use crate::tr;
 
 /// For a cluster that makes no progress because nodes are slow: the cause as a clause, and the advice as a sentence.
-pub(super) fn explanation(phrases: Phrases<'_>, slow_nodes: SlowNodes) -> (Sentence, Sentence) {
+pub(super) fn explanation(phrases: Phrases, slow_nodes: SlowNodes) -> (Sentence, Sentence) {
     let (nodes, duration) = (phrases.nodes(slow_nodes.nodes), phrases.duration(slow_nodes.duration_us.into()));
     match slow_nodes.slowness {
         Slowness::Stalled => {
             (tr!("slow-stalled", nodes = nodes, count = slow_nodes.nodes.len()), tr!("slow-end-stall"))
         }
         Slowness::Duration(WorkKind::Apply) => (
-            tr!("slow-apply", nodes = nodes, duration = duration, entry_word = phrases.terminology.entry),
+            tr!("slow-apply", nodes = nodes, duration = duration, entry_word = phrases.terminology().entry),
             tr!("slow-shorten-apply"),
         ),
         Slowness::Duration(WorkKind::Snapshot) => {
@@ -25,7 +25,7 @@ pub(super) fn explanation(phrases: Phrases<'_>, slow_nodes: SlowNodes) -> (Sente
 }
 
 /// Describes the data that a disk lost in a step.
-pub(super) fn describe_loss(phrases: Phrases<'_>, trace: StepTrace<'_>) -> Option<Sentence> {
+pub(super) fn describe_loss(phrases: Phrases, trace: StepTrace<'_>) -> Option<Sentence> {
     let is_loss = |note| {
         matches!(
             note,

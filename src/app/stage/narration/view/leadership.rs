@@ -37,7 +37,7 @@ fn win_reason(moment: &Moment<'_>, winner: ReplicaId, term: u32, voters: Voters)
         Milestone::SteppedDown { node, reason: StepDownReason::LaterTerm { term: later_term, .. }, .. }
             if later_term == term =>
         {
-            Some(tr!("because-deposed", node = language().who(node), term_word = moment.phrases.terminology.epoch))
+            Some(tr!("because-deposed", node = language().who(node), term_word = moment.phrases.terminology().epoch))
         }
         _ => None,
     });
@@ -68,8 +68,8 @@ fn win(moment: &Moment<'_>, reached: &Reached) -> Option<Statement> {
     Some(Statement::new(text, Focus::on(Topic::Leader)).because(win_reason(moment, node, term, voters)))
 }
 
-fn step_down(phrases: Phrases<'_>, node: ReplicaId, reason: StepDownReason) -> Statement {
-    let is_kraft = phrases.terminology.pulls;
+fn step_down(phrases: Phrases, node: ReplicaId, reason: StepDownReason) -> Statement {
+    let is_kraft = phrases.terminology().pulls;
     let is_deposed = matches!(reason, StepDownReason::LaterTerm { .. });
     let message_id = if is_kraft && !is_deposed { "headline-resigned" } else { "headline-stepped-down" };
     let reason = match reason {
@@ -135,7 +135,7 @@ fn sole_leader(moment: &Moment<'_>, leader: ReplicaId, term: u32) -> Statement {
 }
 
 /// `leaders` has the leader of the latest term first.
-fn several_leaders(phrases: Phrases<'_>, leaders: &[(ReplicaId, u32)]) -> Statement {
+fn several_leaders(phrases: Phrases, leaders: &[(ReplicaId, u32)]) -> Statement {
     let text = phrases.about_nodes("headline-several-leaders", leaders.iter().map(|&(id, _)| id).collect());
     let (newest, term) = leaders[0];
     let outdated: ReplicaSet = leaders.iter().filter(|&&(_, own_term)| own_term < term).map(|&(id, _)| id).collect();
@@ -145,7 +145,7 @@ fn several_leaders(phrases: Phrases<'_>, leaders: &[(ReplicaId, u32)]) -> Statem
         term = phrases.term(term),
         nodes = phrases.nodes(outdated),
         count = outdated.len(),
-        term_word = phrases.terminology.epoch
+        term_word = phrases.terminology().epoch
     );
     Statement::new(text, Focus::on(Topic::Leader)).because((!outdated.is_empty()).then(|| reason.capital()))
 }

@@ -8,7 +8,7 @@ use crate::text::{Phrases, Sentence};
 use crate::tr;
 
 /// Says who has joined or left, or else who the voters are now.
-fn describe_change(phrases: Phrases<'_>, change: Reconfiguration) -> Sentence {
+fn describe_change(phrases: Phrases, change: Reconfiguration) -> Sentence {
     let changes = [
         ("headline-now-voter", change.added_voters),
         ("headline-no-longer-voter", change.removed_voters.without(change.added_learners)),

@@ -27,7 +27,7 @@ pub(super) fn current_stall(session: &Session) -> Option<Stall> {
 pub(super) struct Moment<'a> {
     pub session: &'a Session,
     pub sim: &'a Sim,
-    pub phrases: Phrases<'static>,
+    pub phrases: Phrases,
     pub last_change: Option<Change>,
     pub state: Headline,
     pub stall: Option<Stall>,

@@ -10,7 +10,7 @@ use crate::sim::MarkKind;
 use crate::text::{Phrases, Sentence};
 use crate::tr;
 
-fn reason(phrases: Phrases<'_>, request: RefusedRequest) -> Option<Sentence> {
+fn reason(phrases: Phrases, request: RefusedRequest) -> Option<Sentence> {
     let error = match request {
         RefusedRequest::Failed(error) => error,
         RefusedRequest::UnfinishedTransfer { to } => {
@@ -26,7 +26,7 @@ fn reason(phrases: Phrases<'_>, request: RefusedRequest) -> Option<Sentence> {
         RequestError::NothingNew => tr!("because-nothing-new"),
         RequestError::Change(ChangeError::Busy | ChangeError::LastNotCommitted) => tr!("because-change-unfinished"),
         RequestError::Change(ChangeError::NothingCommitted) => {
-            tr!("because-change-too-early", term_word = phrases.terminology.epoch)
+            tr!("because-change-too-early", term_word = phrases.terminology().epoch)
         }
         RequestError::Change(ChangeError::Behind) => tr!("because-voter-behind"),
         RequestError::Change(ChangeError::Unreachable) => tr!("because-voter-silent"),

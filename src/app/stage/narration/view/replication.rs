@@ -50,7 +50,7 @@ fn rival_write(session: &Session, offset: u64, entry: Entry) -> Option<(Sentence
         nodes = phrases.nodes(rival_holders),
         count = rival_holders.len(),
         other = write_name(sim, offset, rival)?,
-        index_word = phrases.terminology.place
+        index_word = phrases.terminology().place
     );
     Some((text, reason.capital()))
 }
@@ -87,7 +87,7 @@ pub(super) fn uncommitted_write(session: &Session, open: OpenRequest, log_entry:
         } else {
             describe_copies(session, intact_voters, write, copies.len())
         };
-        let (term_word, entry_word) = (phrases.terminology.epoch, phrases.terminology.entry);
+        let (term_word, entry_word) = (phrases.terminology().epoch, phrases.terminology().entry);
         let reason = tr!(for phrases, "because-earlier-term", term_word = term_word, entry_word = entry_word);
         return statement(text).because(reason).with_lesson("old-entry");
     }

@@ -54,7 +54,7 @@ fn change_reason(session: &Session, open: OpenRequest) -> Option<Sentence> {
         }
         _ if !has_standard_rules => return None,
         // A KRaft leader first asks the new voter which versions it supports.
-        Wait::CatchUp { nodes } if phrases.terminology.pulls => {
+        Wait::CatchUp { nodes } if phrases.terminology().pulls => {
             tr!("because-awaits-response", node = node, nodes = phrases.nodes(nodes))
         }
         Wait::CatchUp { nodes } => phrases.about_nodes("because-must-catch-up", nodes),

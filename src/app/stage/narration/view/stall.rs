@@ -13,7 +13,7 @@ use crate::session::Session;
 use crate::text::{Phrases, Sentence};
 use crate::tr;
 
-pub(super) fn repair_advice(phrases: Phrases<'_>, repair: Repair) -> Sentence {
+pub(super) fn repair_advice(phrases: Phrases, repair: Repair) -> Sentence {
     match repair {
         Repair::Start { down, paused } if down.union(paused).is_empty() => tr!("stall-no-known-repair"),
         Repair::Start { down, paused } => {
@@ -28,8 +28,8 @@ pub(super) fn repair_advice(phrases: Phrases<'_>, repair: Repair) -> Sentence {
 }
 
 /// The cause as a clause, and the advice as a sentence.
-fn explanation(phrases: Phrases<'_>, cause: Cause) -> (Sentence, Sentence) {
-    let (language, terminology) = (phrases.language, phrases.terminology);
+fn explanation(phrases: Phrases, cause: Cause) -> (Sentence, Sentence) {
+    let terminology = phrases.terminology();
     let describe_nodes =
         |message_id, nodes: ReplicaSet| tr!(message_id, nodes = phrases.nodes(nodes), count = nodes.len());
     let advise = |repair| repair_advice(phrases, repair);
@@ -50,17 +50,17 @@ fn explanation(phrases: Phrases<'_>, cause: Cause) -> (Sentence, Sentence) {
         Cause::Partitioned => (tr!(for phrases, "stall-partitioned"), advise(Repair::HealPartition)),
         Cause::Disconnected(repair) => (tr!(for phrases, "stall-disconnected"), advise(repair)),
         Cause::IsolatedLeader { leader, has_check_quorum, repair } => (
-            tr!(for phrases, "stall-isolated-leader", node = language.who(leader)),
+            tr!(for phrases, "stall-isolated-leader", node = phrases.who(leader)),
             advise_with_safeguard(repair, has_check_quorum, "stall-check-quorum"),
         ),
         Cause::NoSuccessor { leader, .. } => {
-            (tr!(for phrases, "stall-no-successor", node = language.who(leader)), tr!("stall-wait"))
+            (tr!(for phrases, "stall-no-successor", node = phrases.who(leader)), tr!("stall-wait"))
         }
         Cause::OutdatedLog { node, voters_ahead: ahead, repair } => (
             tr!(
                 for phrases,
                 "stall-outdated-log",
-                node = language.who(node),
+                node = phrases.who(node),
                 nodes = phrases.nodes(ahead),
                 count = ahead.len()
             ),
@@ -70,11 +70,11 @@ fn explanation(phrases: Phrases<'_>, cause: Cause) -> (Sentence, Sentence) {
             (describe_nodes("stall-unaware-voters", nodes), describe_nodes("stall-restart", nodes))
         }
         Cause::Disruptive { leader, node, has_pre_vote, repair } => (
-            tr!("stall-disruptive", leader = language.who(leader), node = language.who(node)),
+            tr!("stall-disruptive", leader = phrases.who(leader), node = phrases.who(node)),
             advise_with_safeguard(repair, has_pre_vote, "stall-pre-vote"),
         ),
         Cause::RemovedNode(node) => {
-            (tr!("stall-removed-node", node = language.who(node)), tr!("stall-crash", node = language.who(node)))
+            (tr!("stall-removed-node", node = phrases.who(node)), tr!("stall-crash", node = phrases.who(node)))
         }
         Cause::SlowWork(slow_work) => disks::explanation(phrases, slow_work),
         Cause::Latency { round_trip_ms: round_trip, timeout_ms: timeout } => {
@@ -103,7 +103,7 @@ fn explanation(phrases: Phrases<'_>, cause: Cause) -> (Sentence, Sentence) {
             (describe_nodes("stall-unrepaired", nodes), describe_nodes("stall-restart", ReplicaSet::only(leader)))
         }
         Cause::MisdirectedClient { client, redirecting_node: by, named_leader: to } => (
-            tr!("stall-redirected", client = client + 1, node = language.who(by), to = language.who(to)),
+            tr!("stall-redirected", client = client + 1, node = phrases.who(by), to = phrases.who(to)),
             describe_nodes("stall-restart", ReplicaSet::only(by)),
         ),
         Cause::DisconnectedClient { client, repair } => (tr!("stall-client", client = client + 1), advise(repair)),

@@ -50,7 +50,6 @@ pub fn narration(session: &Session, is_single_step: bool) -> Narration {
 
 /// The same for a headline that has been chosen already.
 pub(crate) fn narration_under(session: &Session, statement: &Statement, is_single_step: bool) -> Narration {
-    let (language, terminology) = (wording::language(), wording::words(session));
     let violation_step = session.sim().violations().first().map(|violation| violation.step);
     // An event can matter without changing a node's role or log, as when a follower learns of a commit.
     let stop = last_stop(session);
@@ -62,7 +61,9 @@ pub(crate) fn narration_under(session: &Session, statement: &Statement, is_singl
         _ if is_single_step => Sentence::default(),
         (Some((step, change, trace)), _) => brief(session, step, change, trace),
         (None, Some(step)) => quiet_brief(session, step).unwrap_or_default(),
-        (None, None) if session.begun() == 0 => language.start(terminology, session.sim().voters().all().len()),
+        (None, None) if session.begun() == 0 => {
+            wording::phrases(session).introduction(session.sim().voters().all().len())
+        }
         (None, None) => Sentence::default(),
     };
     Narration {

@@ -12,16 +12,11 @@ use crate::text::{Phrases, Sentence};
 use crate::tr;
 
 /// Says what a violation consists of. `missing_write` is the committed write that a new leader lacks.
-pub(crate) fn describe(
-    sim: &Sim,
-    phrases: Phrases<'_>,
-    violation: Violation,
-    missing_write: Option<Write>,
-) -> Sentence {
+pub(crate) fn describe(sim: &Sim, phrases: Phrases, violation: Violation, missing_write: Option<Write>) -> Sentence {
     let Violation { property, step, epoch, replica, other, offset, .. } = violation;
     match (property, offset) {
         (Property::StateMachineSafety, _) if other.is_some() => {
-            tr!("violated-same-state", entries_word = phrases.terminology.entries)
+            tr!("violated-same-state", entries_word = phrases.terminology().entries)
         }
         (Property::HighWatermarkOnMajority, Some(end @ 1..)) if sim.first_discard_of_committed() == Some(step) => {
             tr!("violated-discarded", node = language().who(replica), entry = phrases.entry(end - 1)).capital()
@@ -51,7 +46,7 @@ pub(super) fn first(moment: &Moment<'_>) -> Option<Statement> {
     let statement = match violation.property {
         Property::LinearizableReads if let Some(statement) = stale_read(moment.session, violation) => statement,
         property => {
-            let (name, _) = language().property(moment.phrases.terminology, property);
+            let (name, _) = moment.phrases.property(property);
             Statement::new(describe(moment.sim, moment.phrases, violation, lacks), Focus::on(Topic::Violation))
                 .because(tr!("because-violation", property = name))
         }

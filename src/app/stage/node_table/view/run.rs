@@ -157,7 +157,7 @@ fn joint_consensus_notes(session: &Session) -> Vec<String> {
     });
     let Some((offset, entry)) = next_to_commit else {
         return voter_sets
-            .map(|(is_new, set)| language().must_agree(is_new, Voters::new(set).majority(), set.len()))
+            .map(|(is_new, set)| language().joint_majority(is_new, Voters::new(set).majority(), set.len()))
             .into();
     };
     let holders: ReplicaSet = sim

@@ -71,10 +71,9 @@ impl VariableReader<'_> {
 
     /// The role of each running node, or a word such as "crashed".
     pub fn roles(self) -> Variable {
-        let terminology = wording::words(self.session);
         self.column(label!("state-role"), |sim, id| {
             let role = sim.replica(id).map(|replica| replica.status().role);
-            Some(language().condition(terminology, role, sim.ended(id)).to_owned())
+            Some(wording::phrases(self.session).node_state(role, sim.ended(id)).to_owned())
         })
     }
 

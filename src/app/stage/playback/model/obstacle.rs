@@ -111,9 +111,9 @@ impl Obstacle {
         })
     }
 
-    pub fn sentence(self, phrases: Phrases<'_>) -> Sentence {
-        let (language, terminology) = (phrases.language, phrases.terminology);
-        let node_name = |node| language.who(node);
+    pub fn sentence(self, phrases: Phrases) -> Sentence {
+        let terminology = phrases.terminology();
+        let node_name = |node| phrases.who(node);
         let sentence = match self {
             // `pulls` means KRaft, in which a leader is said to resign.
             Self::Succession { old, new } if terminology.pulls => {

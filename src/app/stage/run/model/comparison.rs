@@ -6,7 +6,7 @@
 use super::compared_link::branch_value;
 use crate::app::common::model::route::COMPARED_PROTOCOL;
 use crate::app::common::view::options::with_protocol;
-use crate::app::common::view::wording::language;
+use crate::app::common::view::wording::{language, words};
 use crate::app::stage::cluster::view::scene::{Scene, scene};
 use crate::executor::NEVER;
 use crate::moves::{Deviation, Rerun};
@@ -34,7 +34,7 @@ pub enum ComparisonTarget {
 /// The name of a branch, or its default name if it has none.
 pub(crate) fn branch_name(session: &Session, id: u32) -> String {
     let branch = session.branches().into_iter().find(|branch| branch.id == id);
-    branch.map(|branch| branch.name).filter(|name| !name.is_empty()).unwrap_or_else(|| language().future(id))
+    branch.map(|branch| branch.name).filter(|name| !name.is_empty()).unwrap_or_else(|| language().branch_name(id))
 }
 
 /// The cluster of a run under the other protocol. KRaft gets a dynamic quorum only if the run needs one.
@@ -116,7 +116,7 @@ impl ComparedRun {
 
     /// The names of the current run and of this one, unless a lesson has supplied it.
     pub(crate) fn names(&self, session: &Session) -> Option<[String; 2]> {
-        let protocol_name = |session: &Session| language().words_of(session.sim()).protocol.to_owned();
+        let protocol_name = |session: &Session| words(session).protocol.to_owned();
         match self.target {
             _ if self.is_from_lesson => None,
             ComparisonTarget::Branch(id) => Some([session.branch(), id].map(|id| branch_name(session, id))),

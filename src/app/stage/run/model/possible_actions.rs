@@ -54,7 +54,7 @@ fn stopped_node_actions(session: &Session, node: ReplicaId) -> Vec<Offer<Cluster
         let spare_node = sim.ids().find(|&other| !sim.voters().contains(other) && sim.replica(other).is_some());
         let is_raft = sim.settings().protocol.answers_clients();
         if is_raft && let Some(replacement) = spare_node {
-            let text = wording::plain(session, &language().replaced_by(replacement));
+            let text = wording::plain(session, &language().replace_voter_label(replacement));
             offers.push(Offer::with_key(text, 'N', ClusterAction::Replace { node, by: replacement }));
         }
     }
@@ -80,7 +80,7 @@ fn node_actions(session: &Session, node: ReplicaId) -> Vec<Offer<ClusterAction>>
     for (side_member, key) in
         sides.iter().filter(|side| !side.contains(node)).filter_map(|side| side.iter().next()).zip(JOIN_KEYS)
     {
-        let text = wording::plain(session, &language().join(side_member));
+        let text = wording::plain(session, &language().connect_label(side_member));
         offers.push(Offer::with_key(text, key, ClusterAction::Join { node, with: side_member }));
     }
     let is_leader = replica.status().role == RoleKind::Leader;

@@ -10,7 +10,6 @@ use crate::app::stage::saved_runs::model::current::RunsMsg;
 use crate::app::stage::saved_runs::model::store::{self, SavedRun};
 use crate::label;
 use crate::scenario::plain;
-use crate::text::Phrases;
 use yew::prelude::*;
 
 pub fn saved_run_list(runs: &[SavedRun], send: &Callback<RunsMsg>) -> Html {
@@ -34,7 +33,7 @@ fn Row(RowProps { saved_run, send }: &RowProps) -> Html {
     let summary = match &saved_run.run {
         Some(run) => label!(
             "saved-summary",
-            run = Phrases::standard(language(), language().words(run.protocol.family())).run(run),
+            run = language().for_family(run.protocol.family()).run(run),
             branches = saved_run.branches
         ),
         None => label!("saved-unreadable"),

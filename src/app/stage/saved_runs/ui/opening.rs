@@ -38,7 +38,7 @@ pub fn replay_progress(
 
 /// Shows why a link is invalid. No other run is shown instead.
 pub fn bad_link(error: &LinkError, has_previous_run: bool, send: &Callback<RunsMsg>) -> Html {
-    let (heading, explanation) = language().bad_link(error);
+    let (heading, explanation) = language().invalid_link(error);
     let start_default_run =
         send.reform(|_: MouseEvent| RunsMsg::Begin(Box::new(crate::scenario::Run::newcomer().into_new_run())));
     html! {

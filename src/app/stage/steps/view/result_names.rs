@@ -33,7 +33,8 @@ fn campaign_name(session: &Session, message_ids: [&str; 2], nodes: ReplicaSet, c
 
 fn step_down_name(session: &Session, node: ReplicaId, reason: StepDownReason) -> Sentence {
     let (phrases, node) = (phrases(session), language().who(node));
-    let subject = tr!(if phrases.terminology.pulls { "step-resigns" } else { "step-steps-down" }, node = node.clone());
+    let subject =
+        tr!(if phrases.terminology().pulls { "step-resigns" } else { "step-steps-down" }, node = node.clone());
     match reason {
         StepDownReason::LaterTerm { term, .. } => tr!("step-down-for-term", node = node, term = phrases.term(term)),
         StepDownReason::Transfer { to } => tr!("step-down-for-transfer", node = node, other = language().who(to)),
@@ -170,7 +171,7 @@ fn result_name(session: &Session, milestone: &Milestone, span: Span) -> Option<S
         // The name of the read says that it is stale.
         Milestone::Violated(violation) if violation.property == Property::LinearizableReads => return None,
         Milestone::Violated(violation) => {
-            let (property, _) = language().property(wording::words(session), violation.property);
+            let (property, _) = wording::phrases(session).property(violation.property);
             tr!("step-violation", property = property).capital()
         }
     })
@@ -201,7 +202,7 @@ pub fn control_entry_names(session: &Session, milestones: &[Milestone]) -> Vec<S
         };
         let entries = match &entries[..] {
             [only] => control_entry_name(only.entry.payload),
-            _ => label!("step-control-entries", count = entries.len(), entries_word = phrases.terminology.entries),
+            _ => label!("step-control-entries", count = entries.len(), entries_word = phrases.terminology().entries),
         };
         Some(tr!(message_id, node = phrases.nodes(nodes), writes = entries).capital())
     };

@@ -13,7 +13,6 @@ use crate::lesson::story::{Flaw, Vocabulary};
 use crate::raft::{Payload, ReplicaId, RoleKind, Traffic};
 use crate::session::Session;
 use crate::sim::client_number;
-use crate::text::fluent::constant;
 use std::rc::Rc;
 
 /// Early chapters disable elections with a timeout longer than this. Such a timer is not drawn.
@@ -135,6 +134,6 @@ impl SceneSimplifier {
             Some(_) if is_other_node => "story-role-primary",
             Some(_) => "story-role-backup",
         };
-        constant(language().code(), message_id)
+        language().label(message_id)
     }
 }

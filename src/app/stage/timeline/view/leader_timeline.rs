@@ -61,7 +61,7 @@ impl LeaderTimeline {
     /// Collects the leaders and the elections from a run's [notable events](crate::sim::Mark). A current leader's bar
     /// reaches to `end_us`.
     pub(crate) fn of_marks(session: &Session, marks: &[Mark], end_us: u64) -> Self {
-        let (language, terminology, mut timeline) = (wording::language(), wording::words(session), Self::default());
+        let (phrases, mut timeline) = (wording::phrases(session), Self::default());
         let leadership_end_us = |index: usize, node: ReplicaId| {
             let ends_leadership = |kind: MarkKind| matches!(kind, MarkKind::Became { .. } | MarkKind::Stopped);
             let ending_mark = marks[index + 1..].iter().find(|mark| mark.replica == node && ends_leadership(mark.what));
@@ -72,7 +72,7 @@ impl LeaderTimeline {
                 MarkKind::Became { role: RoleKind::Leader, epoch } => {
                     let (node, row) = (mark.replica, timeline.free_row(mark.at_us));
                     let span_us = (mark.at_us, leadership_end_us(index, node));
-                    let texts = language.reign(terminology, node, epoch).map(|text| wording::plain(session, &text));
+                    let texts = phrases.leadership_labels(node, epoch).map(|text| wording::plain(session, &text));
                     timeline.periods.push(LeaderPeriod { node, texts, term: epoch, span_us, row });
                 }
                 MarkKind::Became { role: RoleKind::Candidate, epoch } => {

@@ -54,7 +54,7 @@ fn protocol_options(run: RunContext<'_>, on_protocol: &Callback<Family>) -> Vec<
     let Some(session) = run.session.filter(|_| run.is_sandbox()) else { return Vec::new() };
     let option = |family| {
         let is_selected = session.base().protocol.family() == family;
-        (language().words(family).protocol.to_owned(), is_selected, on_protocol.reform(move |()| family))
+        (language().terminology_of(family).protocol.to_owned(), is_selected, on_protocol.reform(move |()| family))
     };
     Family::ALL.map(option).into()
 }

@@ -45,7 +45,7 @@ fn option_items(run: RunContext<'_>, on_effect: &Callback<Effect>) -> Option<Htm
             click_handler(Effect::ToggleOption(option), on_effect),
         )
     };
-    let other_protocol = language().words(protocol.family().other()).protocol;
+    let other_protocol = language().terminology_of(protocol.family().other()).protocol;
     let on_compare = click_handler(Effect::Branches(BranchMsg::Compare(Some(ComparisonTarget::Protocol))), on_effect);
     Some(html! {
         <div class="options" role="group" aria-label={label!("options-repeat")}>

@@ -3,7 +3,7 @@
 
 use crate::app::common::view::flights::find_flight;
 use crate::app::common::view::rpc::{MessageNamer, accessible_name};
-use crate::app::common::view::wording::{self, language};
+use crate::app::common::view::wording;
 use crate::app::stage::cluster::view::badges::Badges;
 use crate::app::stage::cluster::view::ballot::Ballot;
 use crate::app::stage::cluster::view::captions::{Caption, LastHeard};
@@ -74,7 +74,7 @@ fn other_node(
     let role_word = last_message
         .and_then(|(message, _)| claimed_role(&message))
         .filter(|_| claim >= latest_claims.heard_claim.max(latest_claims.own_claim))
-        .map_or("", |role| language().condition(terminology, Some(role), None));
+        .map_or("", |role| wording::phrases(session).node_state(Some(role), None));
     let mut name = format!("{name}, {}", format!("{role_word} {last_heard_text}").trim_start());
     if let Some((message, _)) = last_message {
         // A namer without history does not use the id of the message, so a placeholder will do.

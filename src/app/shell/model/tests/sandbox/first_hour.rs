@@ -10,7 +10,7 @@ use crate::app::stage::callout::view::content::Callout;
 use crate::app::stage::narration::model::hint::Hint;
 use crate::app::stage::run::model::comparison::ComparisonTarget;
 use crate::sim::Command;
-use crate::text::TONGUES;
+use crate::text::LANGUAGES;
 use std::fmt::Write;
 
 const PATH: &str = "tests/first-hour.txt";
@@ -189,7 +189,7 @@ fn reruns(scene: &Scene, language_code: &str) -> String {
 #[test]
 fn the_first_hour_reads_as_its_transcript() {
     let mut text = "What Simple says after each press. `cargo xtask fix` rewrites this file.\n".to_owned();
-    for language in &TONGUES {
+    for language in LANGUAGES {
         writeln!(text, "\n# {}", language.code).unwrap();
         text.extend(SCENES.iter().map(|scene| transcript(scene, language.code)));
     }

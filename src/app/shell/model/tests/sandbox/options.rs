@@ -157,7 +157,7 @@ fn forms_with_one_change(base: &Run) -> Vec<(&'static str, Draft)> {
     for (index, field) in fields(form.family).enumerate() {
         let texts: Vec<String> = match field.kind {
             Kind::Checkbox(..) => vec![true.to_string(), false.to_string()],
-            Kind::Choice(..) => (0..language().setting_choices(field.path).len()).map(|at| at.to_string()).collect(),
+            Kind::Choice(..) => (0..language().setting_options(field.path).len()).map(|at| at.to_string()).collect(),
             Kind::Number(..) if field.path.ends_with("snapshot_every") => vec!["3".to_owned()],
             Kind::Number(..) | Kind::Seed => Vec::new(),
         };
@@ -186,7 +186,7 @@ fn each_option_of_all_settings_starts_a_run_whose_stage_names_it() {
 fn lease_reads_come_and_go_with_check_quorum() {
     let base = Run::newcomer().into_new_run();
     let index_of = |name| fields(Family::PAPER).position(|field| field.path.ends_with(name)).unwrap();
-    let lease = language().setting_choices("protocol.classic.reads").iter().position(|&name| name == "lease").unwrap();
+    let lease = language().setting_options("protocol.classic.reads").iter().position(|&name| name == "lease").unwrap();
     let form = Draft::of_run(&base).with_text(index_of(".reads"), lease.to_string());
     assert_eq!(form.with_text(index_of(".check_quorum"), false.to_string()), Draft::of_run(&base));
 

@@ -310,7 +310,7 @@ pub(super) fn format(bundle_index: usize, suffixes: Suffixes, id: &str, argument
             if position % 2 == 1
                 && let Some(term) = glossary_term(key) =>
         {
-            Part::Thing(Referent::Art(term), text.to_owned().into()).into()
+            Part::Subject(Referent::GlossaryTerm(term), text.to_owned().into()).into()
         }
         _ => substitute(section, arguments),
     });

@@ -42,16 +42,14 @@ pub enum Referent {
     Term(u32),
     /// A message in flight.
     Message(FlightName),
-    /// A term of art, which the glossary defines.
-    Art(GlossaryTerm),
+    GlossaryTerm(GlossaryTerm),
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Part {
-    /// Plain text.
-    Words(Cow<'static, str>),
+    Text(Cow<'static, str>),
     /// A subject, and the text to show if it has no custom name.
-    Thing(Referent, Cow<'static, str>),
+    Subject(Referent, Cow<'static, str>),
 }
 
 /// One or two sentences, with a reference to their source.
@@ -119,8 +117,8 @@ impl Sentence {
         }
         for part in other.parts {
             match (self.parts.last_mut(), part) {
-                (_, Part::Words(text)) if text.is_empty() => {}
-                (Some(Part::Words(previous_text)), Part::Words(text)) => previous_text.to_mut().push_str(&text),
+                (_, Part::Text(text)) if text.is_empty() => {}
+                (Some(Part::Text(previous_text)), Part::Text(text)) => previous_text.to_mut().push_str(&text),
                 (_, part) => self.parts.push(part),
             }
         }
@@ -130,7 +128,7 @@ impl Sentence {
     /// Capitalises the first letter, as [`capital`] does.
     #[must_use]
     pub fn capital(mut self) -> Self {
-        if let Some(Part::Words(text) | Part::Thing(_, text)) = self.parts.first_mut() {
+        if let Some(Part::Text(text) | Part::Subject(_, text)) = self.parts.first_mut() {
             *text = capital(text).into();
         }
         self
@@ -141,10 +139,10 @@ impl Sentence {
         let full_stop = crate::label!("cause-full-stop");
         let mut parts = Vec::new();
         for part in &self.parts {
-            if let Part::Words(text) = part
+            if let Part::Text(text) = part
                 && let Some((sentence, _)) = text.split_once(&full_stop)
             {
-                parts.push(Part::Words(format!("{sentence}{}", full_stop.trim_end()).into()));
+                parts.push(Part::Text(format!("{sentence}{}", full_stop.trim_end()).into()));
                 break;
             }
             parts.push(part.clone());
@@ -167,7 +165,7 @@ impl Sentence {
 
 /// Text that selects `referent` when it is clicked.
 pub(super) fn selectable(referent: Referent, text: String) -> Sentence {
-    Part::Thing(referent, text.into()).into()
+    Part::Subject(referent, text.into()).into()
 }
 
 /// Capitalises the first letter.
@@ -183,14 +181,14 @@ impl Part {
     #[must_use]
     pub fn shown(&self, names: &[String]) -> Cow<'_, str> {
         match self {
-            Self::Thing(Referent::Nodes(ids), text) => {
+            Self::Subject(Referent::Nodes(ids), text) => {
                 let name = |id: ReplicaId| names.get(id.index()).filter(|name| !name.is_empty()).map(String::as_str);
                 let custom_names: Option<Vec<&str>> = ids.iter().map(name).collect();
                 custom_names
                     .filter(|custom_names| !custom_names.is_empty())
                     .map_or(Cow::Borrowed(text), |custom_names| custom_names.join(", ").into())
             }
-            Self::Words(text) | Self::Thing(_, text) => Cow::Borrowed(text),
+            Self::Text(text) | Self::Subject(_, text) => Cow::Borrowed(text),
         }
     }
 }
@@ -203,13 +201,13 @@ impl From<Part> for Sentence {
 
 impl From<&'static str> for Sentence {
     fn from(text: &'static str) -> Self {
-        if text.is_empty() { Self::default() } else { Part::Words(text.into()).into() }
+        if text.is_empty() { Self::default() } else { Part::Text(text.into()).into() }
     }
 }
 
 impl From<String> for Sentence {
     fn from(text: String) -> Self {
-        if text.is_empty() { Self::default() } else { Part::Words(text.into()).into() }
+        if text.is_empty() { Self::default() } else { Part::Text(text.into()).into() }
     }
 }
 
@@ -229,7 +227,7 @@ mod tests {
     use super::*;
 
     fn node(id: u8) -> Part {
-        Part::Thing(Referent::Nodes(ReplicaSet::only(ReplicaId(id))), format!("node {}", id + 1).into())
+        Part::Subject(Referent::Nodes(ReplicaSet::only(ReplicaId(id))), format!("node {}", id + 1).into())
     }
 
     #[test]
@@ -242,7 +240,7 @@ mod tests {
     #[test]
     fn custom_names_replace_only_node_subjects() {
         let names = ["S1", "", "node 1"].map(str::to_owned);
-        let two_nodes = Part::Thing(Referent::Nodes(ReplicaSet(0b101)), "nodes 1 and 3".into());
+        let two_nodes = Part::Subject(Referent::Nodes(ReplicaSet(0b101)), "nodes 1 and 3".into());
         let sentence = says!("{}, {}, {} and “node 1”", node(0), node(1), two_nodes);
         assert_eq!(sentence.plain(&names), "S1, node 2, S1, node 1 and “node 1”");
     }

@@ -106,7 +106,7 @@ impl Phrases {
             if start >= copied_up_to {
                 sentence = sentence
                     .and(text[copied_up_to..start].to_owned().into())
-                    .and(selectable(Referent::Art(term), text[start..end].to_owned()));
+                    .and(selectable(Referent::GlossaryTerm(term), text[start..end].to_owned()));
                 copied_up_to = end;
             }
         }

@@ -186,7 +186,7 @@ fn every_message_is_embedded_and_can_be_formatted() {
             let values: Vec<_> = arguments(&message).into_iter().map(|name| (name, Argument::Number(2))).collect();
             let sentence = language.phrases().format(&id, &values);
             assert_ne!(sentence.plain(&[]), id);
-            let linked = sentence.parts.iter().filter(|part| matches!(part, raftwerk::text::Part::Thing(..)));
+            let linked = sentence.parts.iter().filter(|part| matches!(part, raftwerk::text::Part::Subject(..)));
             assert_eq!(linked.count() > 0, message.contains("GLOSSARY("), "{}: {id}", language.code);
         }
     }

@@ -14,7 +14,7 @@ fn language(code: &str) -> Phrases {
 
 fn glossary_links(sentence: &Sentence) -> Vec<(GlossaryTerm, &str)> {
     let links = sentence.parts.iter().filter_map(|part| match part {
-        Part::Thing(Referent::Art(term), text) => Some((*term, text.as_ref())),
+        Part::Subject(Referent::GlossaryTerm(term), text) => Some((*term, text.as_ref())),
         _ => None,
     });
     links.collect()

@@ -282,7 +282,7 @@ pub fn audit(session: &Session, inputs: &[HandledInput], replicas: &Replicas, re
     let (sim, brief) = (session.sim(), narration(session, false).brief);
     let text = in_standard_terms(&brief.plain(&[]), sim).replace("epoch", "term");
     let offset = brief.parts.iter().find_map(|part| match part {
-        Part::Thing(Referent::Entry(offset), _) => Some(*offset),
+        Part::Subject(Referent::Entry(offset), _) => Some(*offset),
         _ => None,
     });
     let found = TEMPLATES.iter().zip(BRIEFS).find_map(|(template, row)| Some((template.read(&text)?, row)));

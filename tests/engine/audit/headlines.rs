@@ -326,7 +326,7 @@ pub fn audit(session: &Session, results: &Results, report: &mut Report) {
         [headline(session).replace("epoch", "term"), in_standard_terms(&narration.brief.plain(&[]), sim)]
             .map(|sentence| without_retries(&sentence));
     let offset = narration.headline.parts.iter().find_map(|part| match part {
-        Part::Thing(Referent::Entry(offset), _) => Some(*offset),
+        Part::Subject(Referent::Entry(offset), _) => Some(*offset),
         _ => None,
     });
     if !brief_is_true(sim, &brief) {

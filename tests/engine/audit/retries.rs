@@ -43,7 +43,7 @@ fn interrupted_writes(seed: u64) -> Run {
 /// Checks the write that a sentence links to in a node's log. `seen` has all entries so far, the oldest first.
 fn audit_name(session: &Session, sentence: &Sentence, node: u8, seen: &[(u64, Entry)], report: &mut Report) {
     for part in &sentence.parts {
-        let Part::Thing(Referent::Entry(offset), name) = part else { continue };
+        let Part::Subject(Referent::Entry(offset), name) = part else { continue };
         let write = without_retries(name);
         let Some(entry) = log(session.sim(), node).get(*offset).filter(|&it| is_write(it, &write)) else { continue };
         let is_first = seen.iter().find(|(_, it)| it.payload == entry.payload) == Some(&(*offset, entry));

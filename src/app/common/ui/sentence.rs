@@ -1,5 +1,5 @@
 //! Renders a [`Sentence`] with its interactive parts. Hovering over a node's name highlights that node, and selecting a
-//! glossary term ([`Referent::Art`]) opens its definition.
+//! glossary term ([`Referent::GlossaryTerm`]) opens its definition.
 
 use super::button::{Button, ButtonKind};
 use crate::raft::ReplicaSet;
@@ -45,19 +45,19 @@ fn breakable(text: &str) -> Html {
 /// Renders a sentence, with the user's `node_names` for the nodes. Lines never break between a name and its number, or
 /// before punctuation.
 pub fn render_sentence(sentence: &Sentence, node_names: &[String], send: &Callback<SentenceMsg>) -> Html {
-    let is_glossary_term = |part: &Part| matches!(part, Part::Thing(Referent::Art(_), _));
+    let is_glossary_term = |part: &Part| matches!(part, Part::Subject(Referent::GlossaryTerm(_), _));
     let part = |(index, part): (usize, &Part)| {
         let text = part.shown(node_names).into_owned();
         match *part {
             // The leading punctuation was rendered with the preceding button.
-            Part::Words(_) if index > 0 && is_glossary_term(&sentence.parts[index - 1]) => {
+            Part::Text(_) if index > 0 && is_glossary_term(&sentence.parts[index - 1]) => {
                 breakable(&text[leading_punctuation_len(&text)..])
             }
-            Part::Words(_) => breakable(&text),
-            Part::Thing(Referent::Art(term), _) => {
+            Part::Text(_) => breakable(&text),
+            Part::Subject(Referent::GlossaryTerm(term), _) => {
                 let show_definition = send.reform(move |_: MouseEvent| SentenceMsg::Define(term));
                 // A line could break after the button, so any punctuation that follows goes into the same span.
-                let next_part = sentence.parts.get(index + 1).filter(|next_part| matches!(next_part, Part::Words(_)));
+                let next_part = sentence.parts.get(index + 1).filter(|next_part| matches!(next_part, Part::Text(_)));
                 let next_text = next_part.map(|next_part| next_part.shown(node_names)).unwrap_or_default();
                 html! {
                     <span class="reference">
@@ -66,7 +66,7 @@ pub fn render_sentence(sentence: &Sentence, node_names: &[String], send: &Callba
                     </span>
                 }
             }
-            Part::Thing(Referent::Nodes(nodes), _) => {
+            Part::Subject(Referent::Nodes(nodes), _) => {
                 let highlight_nodes = send.reform(move |_: PointerEvent| SentenceMsg::Highlight(nodes));
                 let clear_highlight = send.reform(|_: PointerEvent| SentenceMsg::Highlight(ReplicaSet::default()));
                 html! {
@@ -75,7 +75,7 @@ pub fn render_sentence(sentence: &Sentence, node_names: &[String], send: &Callba
                     </span>
                 }
             }
-            Part::Thing(_, _) => html! { <span class="reference">{ text }</span> },
+            Part::Subject(_, _) => html! { <span class="reference">{ text }</span> },
         }
     };
     html! { <>{ for sentence.parts.iter().enumerate().map(part) }</> }

@@ -27,7 +27,7 @@ pub(super) fn to_clause(mut text: Sentence) -> Sentence {
     let (full_stop, semicolon) = (label!("cause-full-stop"), label!("cause-semicolon"));
     let (part_count, mut starts_sentence, mut has_semicolon) = (text.parts.len(), true, false);
     for index in 0..part_count {
-        let (Part::Words(words) | Part::Thing(_, words)) = &mut text.parts[index];
+        let (Part::Text(words) | Part::Subject(_, words)) = &mut text.parts[index];
         let mut rewritten_words = if starts_sentence { lowercase_first_word(words) } else { words.to_string() };
         starts_sentence = false;
         let is_last_part = index + 1 == part_count;

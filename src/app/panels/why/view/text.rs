@@ -22,7 +22,7 @@ use crate::{label, tr};
 pub(super) fn entry_name(session: &Session, entry: EntryId) -> Sentence {
     match entry.payload {
         Payload::Set { key, value } => {
-            Part::Thing(Referent::Entry(entry.offset), language().write(key, value).into()).into()
+            Part::Subject(Referent::Entry(entry.offset), language().write(key, value).into()).into()
         }
         Payload::Members { old: old_voters, .. } if !old_voters.is_empty() => tr!("cause-joint-configuration"),
         Payload::Members { voters, .. } | Payload::Voters { members: voters, .. } => {

@@ -29,7 +29,7 @@ pub(super) fn write_name(sim: &Sim, offset: u64, entry: Entry) -> Option<String>
 /// The write that starts a sentence, linked to its entry.
 pub(super) fn linked_entry(write: &LogEntry) -> Sentence {
     let text = entry_name(write, /* starts_sentence */ true).unwrap_or_default();
-    Part::Thing(Referent::Entry(write.offset), text.into()).into()
+    Part::Subject(Referent::Entry(write.offset), text.into()).into()
 }
 
 pub(super) fn linked_name(sim: &Sim, offset: u64, entry: Entry) -> Sentence {
@@ -40,7 +40,7 @@ pub(super) fn linked_name(sim: &Sim, offset: u64, entry: Entry) -> Sentence {
 /// sentence means by an offset.
 pub(super) fn name_retries(sim: &Sim, mut sentence: Sentence, entry_at: &dyn Fn(u64) -> Option<Entry>) -> Sentence {
     for (index, part) in sentence.parts.iter_mut().enumerate() {
-        if let Part::Thing(Referent::Entry(offset), text) = part
+        if let Part::Subject(Referent::Entry(offset), text) = part
             && let Some(entry @ Entry { payload: Payload::Set { key, value }, .. }) = entry_at(*offset)
             && *text == language().write(key, value)
         {

@@ -44,7 +44,7 @@ mod native {
         while sim.steps() < until {
             if append_every_us > 0 && sim.next_due_us() >= append_at_us {
                 let command = Command::Append { replica: leader, key: 1, value: sim.steps(), count: 1 };
-                sim.apply(Placed::by_hand(sim.steps(), append_at_us, command)).expect("the leader runs");
+                sim.perform(Placed::manual(sim.steps(), append_at_us, command)).expect("the leader runs");
                 append_at_us += append_every_us;
             } else if !sim.step() {
                 break;

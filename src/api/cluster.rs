@@ -112,7 +112,7 @@ fn deliver(session: &mut Session, ends: &Ends) -> Result<u32, JsValue> {
         keys.map(|key| EventName::from((key.from, key.to, key.number, key.is_copy))).collect();
     let mut delivered_count = 0;
     for event in deliveries {
-        match session.perform_without_undo(Command::RunNow { event }) {
+        match session.act_without_undo(Command::RunNow { event }) {
             Ok(()) => delivered_count += 1,
             // The receiver is paused.
             Err(ActError::Command(_)) => {}
@@ -301,6 +301,6 @@ impl Simulation {
         }
         // The package has no branches or undo, so the session need not keep any.
         self.session.forget_others();
-        self.session.perform_all(&commands).map_err(|problem| act_error(&self.session, &problem))
+        self.session.act_all(&commands).map_err(|problem| act_error(&self.session, &problem))
     }
 }

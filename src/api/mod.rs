@@ -16,12 +16,12 @@ mod shapes;
 mod tracing;
 
 use crate::executor::NEVER;
-use crate::explain::{Question, explain_step};
+use crate::explain::{Question, explain};
 use crate::raft::ReplicaId;
 use crate::reports::{code_and_args, costs, export, pending, wording};
-use crate::scenario::{Code, Run, action_from_wire, action_to_wire, link, read_json, run_to_wire, v1};
+use crate::scenario::{Code, Run, command_from_wire, command_to_wire, link, read_json, run_to_wire, v1};
 use crate::session::{Condition, Difference, Search, Session};
-use crate::sim::{Action, Command, EventName};
+use crate::sim::{Command, EventName, inputs_of};
 use crate::text::STABLE;
 use errors::{act_error, error, input_error, link_error};
 use js_sys::{BigInt, JSON};
@@ -182,7 +182,7 @@ impl Simulation {
             node: v1::display_number(item.name.place()),
             from: if let EventName::Delivery { from, .. } = item.name { Some(v1::display_number(from)) } else { None },
             number: item.name.number(),
-            run_now: action_to_wire(Command::RunNow { event: item.name }.into()),
+            run_now: command_to_wire(Command::RunNow { event: item.name }.into()),
         });
         to_js(&events.collect::<Vec<_>>())
     }
@@ -257,12 +257,12 @@ impl Simulation {
     /// Throws a `RaftwerkError` if the command is invalid or cannot be applied in this state. The simulation is then
     /// unchanged.
     pub fn apply(&mut self, command: CommandValue) -> Result<DoneValue, JsValue> {
-        let action = action_from_wire(&from_js("command", &command)?).map_err(|error| input_error(&error))?;
+        let action = command_from_wire(&from_js("command", &command)?).map_err(|error| input_error(&error))?;
         self.act(action)?;
-        let (trace, is_unfinished) = (self.session.last_trace(), self.session.is_open());
+        let (trace, is_unfinished) = (self.session.last_step(), self.session.is_open());
         // The node may also have handled, and rejected, a request that was already queued.
-        let own_input = trace.inputs().into_iter().find(|input| input.is_trigger).unwrap_or_default();
-        let explanation = explain_step(own_input.trace(), is_unfinished);
+        let own_input = inputs_of(trace).into_iter().find(|input| input.is_trigger).unwrap_or_default();
+        let explanation = explain(&own_input.events, is_unfinished);
         to_js(&Done {
             text: wording::plain(&self.session, &wording::describe(&self.session, trace, is_unfinished)),
             refused: explanation.refused.map(|(_, why)| rejection_code(&why)),
@@ -435,9 +435,9 @@ impl Simulation {
     }
 
     /// Performs an action. The package has no branches or undo, so it first discards those of the session.
-    fn act(&mut self, action: impl Into<Action>) -> Result<(), JsValue> {
+    fn act(&mut self, action: Command) -> Result<(), JsValue> {
         self.session.forget_others();
-        self.session.perform(action.into()).map_err(|error| act_error(&self.session, &error))
+        self.session.act(action.into()).map_err(|error| act_error(&self.session, &error))
     }
 
     /// Validates a condition, and converts its indexes from the protocol's numbering to offsets.

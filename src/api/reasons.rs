@@ -5,7 +5,7 @@ use super::shapes::Noted;
 use crate::raft::{ReplicaId, RequestError};
 use crate::reports::{code_and_args, wording};
 use crate::session::Session;
-use crate::sim::{StepTrace, TraceEventKind};
+use crate::sim::{TraceEvent, TraceEventKind, disk_notes_of, inputs_of};
 use serde::Serialize;
 
 /// The reason code for a request that a node rejected.
@@ -24,9 +24,9 @@ fn to_api_note(session: &Session, node: ReplicaId, note: &impl Serialize, senten
 }
 
 /// Returns all notes of a step, in order.
-pub fn notes(session: &Session, trace: StepTrace<'_>) -> Vec<Noted> {
+pub fn notes(session: &Session, trace: &[TraceEvent]) -> Vec<Noted> {
     let mut notes = Vec::new();
-    for input in trace.inputs() {
+    for input in inputs_of(trace) {
         let phrases = wording::step_phrases(session, &input.events);
         for event in &input.events {
             if let TraceEventKind::Note(note) = event.what {
@@ -35,7 +35,8 @@ pub fn notes(session: &Session, trace: StepTrace<'_>) -> Vec<Noted> {
         }
         // Extended notes, such as those on disk work, are stored apart from the events of the trace.
         notes.extend(
-            input.trace().notes().map(|(id, note)| to_api_note(session, id, &note, &phrases.extended_note(id, note))),
+            disk_notes_of(&input.events)
+                .map(|(id, note)| to_api_note(session, id, &note, &phrases.disk_note(id, note))),
         );
     }
     notes

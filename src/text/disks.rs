@@ -4,7 +4,7 @@
 use super::phrases::Phrases;
 use super::sentence::Sentence;
 use crate::raft::{ReplicaId, ReplicaSet};
-use crate::sim::{Durations, LossCause, Sim, SyncMode, WorkKind};
+use crate::sim::{DiskNote, Durations, LossCause, Sim, SyncMode, WorkKind};
 use crate::tr;
 
 #[deny(clippy::wildcard_enum_match_arm)]
@@ -76,5 +76,68 @@ impl Phrases {
         };
         let sentences = self.join(durations_by_message.into_iter().filter_map(describe));
         if sentences.is_empty() { tr!(for self, "action-no-durations", node = node()).capital() } else { sentences }
+    }
+
+    /// Describes what a note reports about the node `id`.
+    pub fn disk_note(self, id: ReplicaId, note: DiskNote) -> Sentence {
+        let node_name = self.who(id);
+        // With a count of 0, the phrase does not say how many entries the work covers.
+        let name_work = |work| self.describe_work(work, 0);
+        match note {
+            DiskNote::LostUnsynced { synced_us, entries } => {
+                let is_kraft = self.terminology().pulls;
+                let message_id = match entries {
+                    0 => "note-lost-unsynced",
+                    _ if is_kraft => "note-lost-unsynced-records",
+                    _ => "note-lost-unsynced-entries",
+                };
+                tr!(for self, message_id, node = node_name, time = self.time(synced_us), count = entries)
+            }
+            DiskNote::WorkStarted { work, entries, duration_us, is_blocking } => {
+                let message_id = if is_blocking { "note-work-blocks" } else { "note-work-in-background" };
+                let (work, duration) = (self.describe_work(work, entries), self.duration(duration_us));
+                tr!(for self, message_id, node = node_name, work = work, duration = duration)
+            }
+            DiskNote::WorkFinished { work, duration_us } => {
+                let (work, duration) = (name_work(work), self.duration(duration_us));
+                tr!(for self, "note-work-finished", node = node_name, work = work, duration = duration)
+            }
+            DiskNote::TaskQueued { work, from } => {
+                let work = name_work(work);
+                match from.map(|sender| self.who(sender)) {
+                    Some(from) => tr!(for self, "note-message-queued", node = node_name, work = work, from = from),
+                    None => tr!(for self, "note-request-queued", node = node_name, work = work),
+                }
+            }
+            DiskNote::QueueFull { limit } => tr!(for self, "note-queue-full", node = node_name, limit = limit),
+            DiskNote::NodeBusy { work } => {
+                tr!(for self, "note-node-busy", node = node_name, work = name_work(work))
+            }
+            DiskNote::MessagesWithheld { messages } => {
+                tr!(for self, "note-withheld", node = node_name, count = messages)
+            }
+            DiskNote::MessagesReleased { messages } => {
+                tr!(for self, "note-released", node = node_name, count = messages)
+            }
+            DiskNote::AcknowledgedSynced { end_offset } => {
+                tr!(for self, "note-acknowledged-synced", node = node_name, entry = self.entry(end_offset))
+            }
+            DiskNote::SyncInterrupted { .. } => tr!(for self, "note-sync-interrupted", node = node_name),
+            DiskNote::BackupRestored { taken_us, entries: 0, .. } => {
+                tr!(for self, "note-backup-restored", node = node_name, time = self.time(taken_us))
+            }
+            DiskNote::BackupRestored { taken_us, offset, entries } => {
+                let (time, lost_entries) = (self.time(taken_us), self.entry_range(offset, entries));
+                tr!(for self, "note-backup-lacks", node = node_name, time = time, lost = lost_entries)
+            }
+            DiskNote::NoBackup => tr!(for self, "note-no-backup", node = node_name),
+            DiskNote::LogDamaged { offset, entries } => {
+                tr!(for self, "note-log-damaged", node = node_name, lost = self.entry_range(offset, entries))
+            }
+            DiskNote::EntryNotInLog { offset } => {
+                tr!(for self, "note-entry-not-in-log", node = node_name, entry = self.entry(offset))
+            }
+        }
+        .capital()
     }
 }

@@ -8,7 +8,6 @@
 mod catalogue;
 mod changed_rules;
 mod disks;
-mod extended;
 mod failure;
 #[doc(hidden)]
 pub mod fluent;

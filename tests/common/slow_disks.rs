@@ -7,7 +7,7 @@ use raftwerk::hunt::{random_cluster, random_command};
 use raftwerk::raft::{Family, ProtocolSettings, ReplicaId};
 use raftwerk::scenario::Run;
 use raftwerk::session::Session;
-use raftwerk::sim::{Action, Command, Durations, LinkConditions, Sim, Stream, SyncMode, scale};
+use raftwerk::sim::{Command, Durations, LinkConditions, Sim, Stream, SyncMode, scale};
 
 pub const MODES: [SyncMode; 2] = [SyncMode::Blocking, SyncMode::Background];
 
@@ -15,12 +15,12 @@ pub const fn syncing(sync_us: u32, mode: SyncMode) -> Durations {
     Durations::new(sync_us, 0, 0, mode)
 }
 
-pub const fn set_durations(node: u8, durations: Durations) -> Action {
-    Action::SetDurations { replica: ReplicaId(node), durations }
+pub const fn set_durations(node: u8, durations: Durations) -> Command {
+    Command::SetDurations { replica: ReplicaId(node), durations }
 }
 
-pub const fn stall(node: u8, duration_us: u32) -> Action {
-    Action::StallDisk { replica: ReplicaId(node), duration_us }
+pub const fn stall(node: u8, duration_us: u32) -> Command {
+    Command::StallDisk { replica: ReplicaId(node), duration_us }
 }
 
 pub const fn write(node: u8, value: u64) -> Command {
@@ -52,14 +52,14 @@ pub fn with_every_disk_action(family: Family) -> Session {
     run.plans.clear();
     run.extensions.disk.durations = Durations::new(3_000, 500, 20_000, SyncMode::Background);
     let mut session = settled(run);
-    session.perform(Action::TakeBackup { replica: ReplicaId(1) }).unwrap();
+    session.act(Command::TakeBackup { replica: ReplicaId(1) }).unwrap();
     commit(&mut session, 2);
-    session.perform_all(&[crash(1).into(), Action::RestartFromBackup { replica: ReplicaId(1) }]).unwrap();
+    session.act_all(&[crash(1).into(), Command::RestartFromBackup { replica: ReplicaId(1) }]).unwrap();
     wait(&mut session, 2_000_000);
-    session.perform_all(&[crash(2).into(), Action::RestartTruncated { replica: ReplicaId(2), offset: 1 }]).unwrap();
+    session.act_all(&[crash(2).into(), Command::RestartTruncated { replica: ReplicaId(2), offset: 1 }]).unwrap();
     wait(&mut session, 2_000_000);
     session
-        .perform_all(&[set_durations(0, syncing(40_000, SyncMode::Blocking)), stall(1, 900_000), write(0, 9).into()])
+        .act_all(&[set_durations(0, syncing(40_000, SyncMode::Blocking)), stall(1, 900_000), write(0, 9).into()])
         .unwrap();
     wait(&mut session, 400_000);
     session
@@ -105,12 +105,12 @@ impl Faults {
     }
 
     /// The actions before the next step; usually none.
-    pub fn actions(&mut self, sim: &Sim) -> Vec<Action> {
+    pub fn actions(&mut self, sim: &Sim) -> Vec<Command> {
         let (replica, from, to) = (self.node(sim), self.node(sim), self.node(sim));
         let bounce =
             |node: ReplicaId| vec![crash(node.0).into(), Command::Restart { replica: node, is_wiped: false }.into()];
         match self.below(120) {
-            0 | 1 => vec![Action::SetDurations { replica, durations: self.durations() }],
+            0 | 1 => vec![Command::SetDurations { replica, durations: self.durations() }],
             2 => vec![stall(replica.0, 2 * self.duration_us())],
             3 => bounce(replica),
             // A crash is most dangerous during a sync.

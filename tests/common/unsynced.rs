@@ -5,12 +5,12 @@
 use raftwerk::raft::{Family, ProtocolSettings, ReplicaId};
 use raftwerk::scenario::Run;
 use raftwerk::session::Session;
-use raftwerk::sim::{Action, Command};
+use raftwerk::sim::Command;
 
 pub const HOUR_US: u32 = 3_600_000_000;
 
-pub const fn set_interval(node: u8, interval_us: u32) -> Action {
-    Action::SetSyncInterval { replica: ReplicaId(node), interval_us }
+pub const fn set_interval(node: u8, interval_us: u32) -> Command {
+    Command::SetSyncInterval { replica: ReplicaId(node), interval_us }
 }
 
 pub const fn crash(node: u8) -> Command {
@@ -48,15 +48,15 @@ pub fn commit(session: &mut Session, count: u8) {
 /// All nodes lose power after a commit, and start again.
 pub fn power_failure(session: &mut Session) {
     commit(session, 2);
-    session.perform_all(&[0, 1, 2].map(crash)).unwrap();
-    session.perform_all(&[0, 1, 2].map(restart)).unwrap();
+    session.act_all(&[0, 1, 2].map(crash)).unwrap();
+    session.act_all(&[0, 1, 2].map(restart)).unwrap();
     wait(session, 10_000_000);
 }
 
 /// A committed write is lost. The disks are changed by actions, and the setting is not needed for that.
 pub fn lost_write(family: Family) -> Session {
     let mut session = elected(family, 1_000);
-    session.perform_all(&[0, 1, 2].map(|node| set_interval(node, HOUR_US))).unwrap();
+    session.act_all(&[0, 1, 2].map(|node| set_interval(node, HOUR_US))).unwrap();
     power_failure(&mut session);
     session
 }

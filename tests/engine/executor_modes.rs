@@ -56,7 +56,7 @@ fn machine_acts(run: &Run) -> bool {
         _ => false,
     };
     let ProtocolSettings::Classic(settings) = &run.protocol else { return false };
-    settings.snapshot_every > 0 || run.commands.iter().filter_map(|placed| placed.command.as_command()).any(is_answered)
+    settings.snapshot_every > 0 || run.commands.iter().map(|placed| placed.command).any(is_answered)
 }
 
 fn replay(run: Run) -> (Session, Story) {

@@ -90,11 +90,8 @@ fn every_trial_opens_as_the_run_that_was_measured() {
                     "{preset}"
                 );
                 assert!(trial.winner.is_none_or(|node| session.leader().is_some_and(|(leader, _)| leader == id(node))));
-                let crashed_us = session
-                    .actions()
-                    .iter()
-                    .find(|it| matches!(it.command.as_command(), Some(Command::Crash { .. })))
-                    .map(|it| it.at_us);
+                let crashed_us =
+                    session.actions().iter().find(|it| matches!(it.command, Command::Crash { .. })).map(|it| it.at_us);
                 if preset == "figure_16" {
                     assert_eq!(Some(session.playhead_us() - trial.leaderless_us), crashed_us);
                 }

@@ -7,14 +7,14 @@ use raftwerk::raft::{Family, ReplicaId};
 use raftwerk::scenario::Run;
 use raftwerk::scenario::v1::ProtocolName;
 use raftwerk::session::Session;
-use raftwerk::sim::{Action, Command, MarkKind, Plan};
+use raftwerk::sim::{Command, MarkKind, Plan, TraceEventKind};
 
 fn intervals(session: &Session) -> Vec<u32> {
     session.sim().ids().map(|id| session.sim().sync_interval_us(id)).collect()
 }
 
-fn extended_actions(run: &Run) -> Vec<Action> {
-    run.commands.iter().map(|placed| placed.command).filter(|action| action.as_command().is_none()).collect()
+fn extended_actions(run: &Run) -> Vec<Command> {
+    run.commands.iter().map(|placed| placed.command).filter(|action| action.concerns_disk()).collect()
 }
 
 #[test]
@@ -24,7 +24,7 @@ fn an_action_is_a_step_that_can_be_undone_and_starts_a_branch() {
         let position = session.position();
         wait(&mut session, 1_000_000);
         session.seek(position);
-        session.perform(set_interval(1, 9_000)).unwrap();
+        session.act(set_interval(1, 9_000)).unwrap();
         assert_eq!((session.position(), session.branch()), (position + 1, 1));
         assert_eq!(intervals(&session), [5_000, 9_000, 5_000]);
         assert_eq!(session.marks().last().map(|mark| (mark.step, mark.what)), Some((position + 1, MarkKind::Fault)));
@@ -35,7 +35,7 @@ fn an_action_is_a_step_that_can_be_undone_and_starts_a_branch() {
         session.step_back();
         assert_eq!(intervals(&session), [5_000; 3]);
         session.step();
-        assert_eq!(session.last_trace().action(), Some(set_interval(1, 9_000)));
+        assert_eq!(session.last_step()[0].what, TraceEventKind::Command(set_interval(1, 9_000)));
         assert!(session.switch(0));
         assert_eq!(intervals(&session), [5_000; 3]);
         assert_eq!(intervals(&session.beside(1).unwrap()), [5_000, 9_000, 5_000]);
@@ -47,7 +47,7 @@ fn an_action_can_be_scheduled_and_moves_to_the_other_protocol() {
     for family in Family::ALL {
         let mut session = elected(family, 5_000);
         let plan = Plan { at_us: 8_000_000, command: set_interval(2, 0) };
-        session.perform(set_interval(1, 9_000)).unwrap();
+        session.act(set_interval(1, 9_000)).unwrap();
         session.schedule(plan).unwrap();
         assert_eq!(session.scheduled(), [plan]);
         let other = Session::from_run(session.run().under(family.other())).unwrap();
@@ -62,7 +62,7 @@ fn an_action_can_be_scheduled_and_moves_to_the_other_protocol() {
 fn the_list_of_actions_follows_the_history() {
     let mut session = elected(Family::Classic, 0);
     let count = session.actions().len();
-    session.perform(set_interval(1, 9_000)).unwrap();
+    session.act(set_interval(1, 9_000)).unwrap();
     session.act(Command::Pause { replica: ReplicaId(2) }).unwrap();
     assert_eq!(session.actions().len(), count + 2);
     assert!(session.undo());
@@ -100,7 +100,7 @@ fn a_search_uses_the_extensions_of_its_cluster() {
 fn the_trials_of_an_experiment_have_the_extensions_of_its_base_run() {
     for (family, other) in [(Family::Classic, ProtocolName::Kraft), (Family::KRaft, ProtocolName::Classic)] {
         let mut session = elected(family, 5_000);
-        session.perform(set_interval(1, 9_000)).unwrap();
+        session.act(set_interval(1, 9_000)).unwrap();
         let trial = |preset, protocol| {
             let (mut design, mut setting) = (Design::default(), Setting::default());
             setting.protocol = protocol;

@@ -106,7 +106,7 @@ fn step_through(session: &mut Session, names: &[&str], is_so: impl Fn(&Session) 
     let mut said = Vec::new();
     while !is_so(session) {
         assert!(session.step() && said.len() < 2_000, "it comes about");
-        let sentence = wording::plain(session, &describe(session, session.last_trace(), false));
+        let sentence = wording::plain(session, &describe(session, session.last_step(), false));
         let is_number = |text: &str| text.bytes().next().is_some_and(|byte| byte.is_ascii_digit());
         assert!(!sentence.split("ode ").skip(1).any(is_number), "{sentence}");
         said.push(sentence);

@@ -112,7 +112,7 @@ fn the_random_runs_cover_the_intended_protocol_events() {
             }
         }
         let is_loss = |command: &Command| matches!(command, Command::Restart { is_wiped: true, .. });
-        let losses = run.run().commands.iter().filter_map(|placed| placed.command.as_command()).filter(is_loss).count();
+        let losses = run.run().commands.iter().map(|placed| placed.command).filter(is_loss).count();
         *seen.entry("a disk was lost").or_default() += u32::try_from(losses).expect("few");
     }
     assert!(seen.len() == 23 && seen.values().all(|&times| times >= 10), "{seen:#?}");

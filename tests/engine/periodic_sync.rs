@@ -6,10 +6,10 @@ use raftwerk::hunt::{random_cluster, random_command};
 use raftwerk::raft::{Family, Log, ReplicaId};
 use raftwerk::scenario::Run;
 use raftwerk::session::Session;
-use raftwerk::sim::{Command, ExtendedNote, Placed, Property, Sim, Stream, scale};
+use raftwerk::sim::{Command, DiskNote, Placed, Property, Sim, Stream, disk_notes_of, scale};
 
-fn notes(sim: &Sim) -> Vec<(ReplicaId, ExtendedNote)> {
-    sim.last_trace().notes().collect()
+fn notes(sim: &Sim) -> Vec<(ReplicaId, DiskNote)> {
+    disk_notes_of(sim.last_step()).collect()
 }
 
 #[test]
@@ -19,15 +19,15 @@ fn a_crash_loses_the_entries_after_the_last_sync() {
         commit(&mut session, 1);
         let end = |session: &Session| session.sim().status(ReplicaId(1)).unwrap().end_offset;
         let (synced_us, synced_end) = (session.playhead_us(), end(&session));
-        session.perform(set_interval(1, HOUR_US)).unwrap();
+        session.act(set_interval(1, HOUR_US)).unwrap();
         commit(&mut session, 2);
 
         let mut flushed = session.clone();
-        flushed.perform_all(&[Command::Crash { replica: ReplicaId(1), keep_unflushed: true }, restart(1)]).unwrap();
+        flushed.act_all(&[Command::Crash { replica: ReplicaId(1), keep_unflushed: true }, restart(1)]).unwrap();
         assert_eq!((end(&flushed), flushed.sim().has_lost_a_disk()), (synced_end + 2, false), "{family:?}");
 
         session.act(crash(1)).unwrap();
-        assert_eq!(notes(session.sim()), [(ReplicaId(1), ExtendedNote::LostUnsynced { synced_us, entries: 2 })]);
+        assert_eq!(notes(session.sim()), [(ReplicaId(1), DiskNote::LostUnsynced { synced_us, entries: 2 })]);
         assert_eq!((end(&session), session.sim().has_lost_a_disk()), (synced_end, true), "{family:?}");
         session.act(restart(1)).unwrap();
         assert_eq!(end(&session), synced_end, "{family:?}");
@@ -49,7 +49,7 @@ fn a_power_failure_loses_a_committed_write_only_before_its_sync() {
 fn log_after_crash(sim: &Sim, node: u8) -> Log {
     let mut sim = sim.clone();
     for command in [crash(node), restart(node)] {
-        let _ = sim.apply(Placed::by_hand(sim.steps(), sim.now_us(), command));
+        let _ = sim.perform(Placed::manual(sim.steps(), sim.now_us(), command));
     }
     sim.log(ReplicaId(node)).map_or_else(Log::default, Log::clone)
 }
@@ -78,8 +78,8 @@ fn a_crash_leaves_the_disk_as_it_was_at_the_last_sync() {
             assert!(plain.step() && periodic.step() || plain.replicas() == 1, "seed {seed}");
             if let Some((replica, _)) = plain.leader().filter(|_| value % 10 == 0) {
                 let write = Command::Append { replica, key: 0, value, count: 1 };
-                let placed = Placed::by_hand(plain.steps(), plain.now_us(), write);
-                assert_eq!(plain.apply(placed), periodic.apply(placed));
+                let placed = Placed::manual(plain.steps(), plain.now_us(), write);
+                assert_eq!(plain.perform(placed), periodic.perform(placed));
             }
         }
         assert_eq!(plain.digests().run, periodic.digests().run, "seed {seed}");
@@ -107,8 +107,8 @@ fn random_faults_with_periodic_syncs_replay_from_their_links() {
             let mut node = || ReplicaId(u8::try_from(scale(random.draw(), replicas)).unwrap());
             let who = (node(), node(), node());
             let _ = match scale(random.draw(), 40) {
-                0 => session.perform(set_interval(who.0.0, scale(random.draw(), 4) * 500_000)),
-                1 => session.perform_all(&[crash(who.0.0), restart(who.0.0)]),
+                0 => session.act(set_interval(who.0.0, scale(random.draw(), 4) * 500_000)),
+                1 => session.act_all(&[crash(who.0.0), restart(who.0.0)]),
                 2..=4 => session.act(random_command(session.sim(), &mut random, who, false)),
                 _ => {
                     session.step();

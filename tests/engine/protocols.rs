@@ -5,10 +5,10 @@ use crate::seeds::{is_quick, seeds};
 use raftwerk::raft::{Family, ProtocolSettings};
 use raftwerk::scenario::Run;
 use raftwerk::session::Session;
-use raftwerk::sim::{Action, TraceEventKind};
+use raftwerk::sim::{Command, TraceEventKind};
 
 /// What was done in a run, with its time, up to a time; only what can be said of any run.
-fn done(run: Run, until_us: u64) -> Vec<(u64, Action)> {
+fn done(run: Run, until_us: u64) -> Vec<(u64, Command)> {
     let mut session = Session::from_run(run).expect("it opens");
     let mut done = Vec::new();
     while session.next_due_us() <= until_us && session.step() {

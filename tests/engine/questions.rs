@@ -87,7 +87,7 @@ fn a_rejected_vote_is_explained_by_the_voters_note() {
             _ => None,
         });
         let Some((by, to, number)) = refusal else { continue };
-        let steps: Vec<_> = session.recent().map(|(_, trace)| trace).collect();
+        let steps: Vec<_> = session.traces().map(|(_, trace)| trace).collect();
         let answer =
             ask(session.sim(), session.playhead_us(), steps.into_iter().rev(), Question::WhyRefused { by, to, number });
         let QuestionAnswer::Refused { by: who, note } = answer else { panic!("{answer:?}") };

@@ -10,7 +10,7 @@ use raftwerk::raft::kraft::{KRaftSettings, Note};
 use raftwerk::raft::{Either, ProtocolSettings, Replica, ReplicaId, ReplicaSet, RoleKind};
 use raftwerk::scenario::Run;
 use raftwerk::session::Session;
-use raftwerk::sim::{Action, Command, LinkConditions, Placed, Property, Sim, Stream, TraceEventKind, scale};
+use raftwerk::sim::{Command, LinkConditions, Placed, Property, Sim, Stream, TraceEventKind, scale};
 use std::sync::Mutex;
 
 /// How long a phase may take, in virtual microseconds, and in events.
@@ -33,7 +33,7 @@ struct Trial {
     name: &'static str,
     scenario: Run,
     sim: Sim,
-    commands: Vec<Placed<Action>>,
+    commands: Vec<Placed>,
     random: Stream,
     append_at_us: u64,
     value: u64,
@@ -129,8 +129,8 @@ impl Trial {
     }
 
     fn act(&mut self, command: Command) {
-        let placed = Placed::by_hand(self.sim.steps(), self.sim.now_us(), command);
-        if self.sim.apply(placed).is_ok() {
+        let placed = Placed::manual(self.sim.steps(), self.sim.now_us(), command);
+        if self.sim.perform(placed).is_ok() {
             self.commands.push(placed.into());
             self.check();
         }

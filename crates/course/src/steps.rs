@@ -5,7 +5,7 @@
 
 use crate::nodes::{id, ids};
 use raftwerk::raft::{MemberChange, ReplicaSet};
-use raftwerk::sim::{Action, ClientOptions, Command, Durations, Groups, LinkConditions, Sim, SyncMode, Writes};
+use raftwerk::sim::{ClientOptions, Command, Durations, Groups, LinkConditions, Sim, SyncMode, Writes};
 
 #[derive(Clone, Copy, Debug)]
 pub enum Step {
@@ -57,7 +57,7 @@ pub enum Step {
 
 impl Step {
     /// The simulator's actions for this step. Waiting has none, and is left to the caller.
-    pub fn actions(self, sim: &Sim) -> Vec<Action> {
+    pub fn actions(self, sim: &Sim) -> Vec<Command> {
         let oldest_message = |from, to| {
             let flights = sim.flights().filter(|(key, _)| (key.from, key.to) == (id(from), id(to)));
             (id(from), id(to), flights.map(|(key, _)| key.number).min().expect("a message in flight"))
@@ -115,13 +115,13 @@ impl Step {
             Self::SetSyncTime(node, ms, mode) => {
                 // Applying an entry and taking a snapshot take no time.
                 let durations = Durations::new(ms * 1_000, 0, 0, mode);
-                return vec![Action::SetDurations { replica: id(node), durations }];
+                return vec![Command::SetDurations { replica: id(node), durations }];
             }
             Self::SetSyncInterval(node, ms) => {
-                return vec![Action::SetSyncInterval { replica: id(node), interval_us: ms * 1_000 }];
+                return vec![Command::SetSyncInterval { replica: id(node), interval_us: ms * 1_000 }];
             }
-            Self::TakeBackup(node) => return vec![Action::TakeBackup { replica: id(node) }],
-            Self::RestoreBackup(node) => return vec![Action::RestartFromBackup { replica: id(node) }],
+            Self::TakeBackup(node) => return vec![Command::TakeBackup { replica: id(node) }],
+            Self::RestoreBackup(node) => return vec![Command::RestartFromBackup { replica: id(node) }],
         };
         vec![command.into()]
     }

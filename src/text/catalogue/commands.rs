@@ -3,10 +3,11 @@
 
 use super::labels::timer_name;
 use crate::raft::{MemberChange, StateEdit, StateMachineRequest, TimerKind};
+use crate::scenario::Run;
 use crate::sim::{CLIENTS_MAX, Command, CommandError, EventName, FlightName, WAITING_MAX, Writes};
 use crate::text::keys::key_name;
 use crate::text::{Phrases, Referent, Sentence, selectable};
-use crate::tr;
+use crate::{label, tr};
 
 /// The name of an event, such as `link 2>3 #17` for the delivery of message 17 from node 2 to node 3.
 fn event_name(event: EventName) -> Sentence {
@@ -147,6 +148,22 @@ impl Phrases {
         Command::SetCut { from, to, .. } => tr!(for self, "command-restore-link", from, to),
         Command::SetLink { link: Some((from, to)), .. } => tr!(for self, "command-set-link", from, to),
         Command::SetLink { link: None, .. } => tr!(for self, "command-set-all-links"),
+        Command::SetSyncInterval { replica: node, interval_us: 0 } => tr!(for self, "action-sync-always", node),
+        Command::SetSyncInterval { replica: node, interval_us } => {
+            tr!(for self, "action-sync-periodically", node, interval = self.duration(interval_us.into()))
+        }
+        Command::SetDurations { replica, durations } => self.describe_durations(replica, durations),
+        Command::StallDisk { replica: node, duration_us: 0 } => tr!(for self, "action-end-stall", node),
+        Command::StallDisk { replica: node, duration_us } => {
+            tr!(for self, "action-stall", node, duration = self.duration(duration_us.into()))
+        }
+        Command::TakeBackup { replica: node } => tr!(for self, "action-take-backup", node),
+        Command::RestartFromBackup { replica: node } => tr!(for self, "action-restart-from-backup", node),
+        Command::RestartTruncated { replica: node, offset } => {
+            tr!(for self, "action-restart-truncated", node, entry = self.entry(offset.into()))
+        }
+        Command::FailTask { replica: node, .. } => tr!(for self, "action-fail-task", node),
+        Command::Reseed { seed } => tr!(for self, "action-reseed", seed = seed.to_string()),
     }
     .capital()
     }
@@ -176,5 +193,25 @@ impl Phrases {
                 tr!(for self, "cannot-wrong-time", at_us, now_us, next_us)
             }
         }
+    }
+
+    /// Describes a scheduled action with its time, and why it was skipped if there is an `error`.
+    pub fn scheduled(self, at_us: u64, action: Sentence, error: Option<&CommandError>) -> Sentence {
+        let action = tr!(for self, "view-scheduled", time = self.time(at_us), command = action);
+        let failure = error.map(|error| tr!(for self, "notice-action-failed", reason = self.command_error(error)));
+        self.join([action].into_iter().chain(failure))
+    }
+
+    /// Describes where a branch of `event_count` events diverged from its parent.
+    pub fn branch_origin(self, parent: &str, at_us: u64, action: Sentence, event_count: u64) -> Sentence {
+        let time = self.time(at_us);
+        tr!(for self, "view-branch-origin", parent = parent, time = time, command = action, count = event_count)
+    }
+
+    /// Summarises a run: its protocol, its position and its number of actions.
+    pub fn run(self, run: &Run) -> String {
+        let message_id = if run.commands.is_empty() { "view-run" } else { "view-run-with-actions" };
+        let protocol = self.terminology().protocol;
+        label!(for self, message_id, protocol = protocol, event = run.position, count = run.commands.len())
     }
 }

@@ -5,7 +5,7 @@ use super::labels::{client_timer_name, timer_name};
 use super::shared;
 use crate::explain::{Explanation, Trigger};
 use crate::raft::{AnyNote, AppendError, Fault, NoteCategory, ReplicaId, RequestError, TaskKind};
-use crate::sim::{ClientNote, ClientOperation, TraceEvent, WAITING_MAX, notes_of};
+use crate::sim::{ClientNote, ClientOperation, Command, TraceEvent, WAITING_MAX, notes_of};
 use crate::text::{Phrases, Referent, Sentence, selectable};
 use crate::tr;
 
@@ -25,6 +25,7 @@ impl Phrases {
             Fault::HighWatermarkBack { from, to } => {
                 tr!(for self, "halt-commit-decreased", node, commit_word, from, to)
             }
+            Fault::TaskFailed => tr!(for self, "halt-exception", node),
             Fault::ExecutorFull => tr!(for self, "halt-executor-full", node),
             Fault::TaskLoop => tr!(for self, "halt-task-loop", node),
         }
@@ -41,7 +42,12 @@ impl Phrases {
     /// a rejected request replaces the notes.
     pub fn input(self, explanation: &Explanation, trace: &[TraceEvent]) -> Sentence {
         if let Some((node, fault)) = explanation.fault {
-            return self.fault(node, fault);
+            return match &explanation.trigger {
+                Trigger::Command(command @ Command::FailTask { .. }) => {
+                    self.join([self.command(command), self.fault(node, fault)])
+                }
+                _ => self.fault(node, fault),
+            };
         }
         let command_sentence = match &explanation.trigger {
             Trigger::Began => return tr!(for self, "event-began"),

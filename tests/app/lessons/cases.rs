@@ -5,7 +5,7 @@ use raftwerk::lesson::challenge::{Challenge, Outcome};
 use raftwerk::raft::{Replica, ReplicaId, RoleKind};
 use raftwerk::scenario::Run;
 use raftwerk::session::Session;
-use raftwerk::sim::{Action, Command, MarkKind};
+use raftwerk::sim::{Command, MarkKind};
 use std::collections::{BTreeMap, BTreeSet};
 
 fn start(case: &Challenge) -> Session {
@@ -16,7 +16,7 @@ fn start(case: &Challenge) -> Session {
 fn solution(case: &Challenge) -> Vec<(u64, Command)> {
     let plans = Run::from_link(&case.runs[case.setting]).unwrap().unwrap().plans;
     let plans = case.solution.iter().map(|&index| plans[index]);
-    plans.map(|plan| (plan.at_us - case.start_ms * 1_000, plan.command.as_command().unwrap())).collect()
+    plans.map(|plan| (plan.at_us - case.start_ms * 1_000, plan.command)).collect()
 }
 
 /// Repeats a command as a student would: the page finds the leader and the message, and ignores what is impossible.
@@ -32,7 +32,7 @@ fn imitate(session: &mut Session, mut command: Command) {
         }
         _ => {}
     }
-    session.perform(Action::Command(command)).ok();
+    session.act(command).ok();
 }
 
 fn is_solved_by_repeating(shown: &Challenge, case: &Challenge) -> bool {

@@ -8,7 +8,7 @@ use raftwerk::raft::classic::Reads;
 use raftwerk::raft::{ClientResponse, Entry, Log, ProtocolSettings, ReplicaId, ReplicaSet, RoleKind, TimerKind};
 use raftwerk::scenario::Run;
 use raftwerk::session::Session;
-use raftwerk::sim::{Action, Command, EventName, Groups, MarkKind, PPM, Property, Sim};
+use raftwerk::sim::{Command, EventName, Groups, MarkKind, PPM, Property, Sim};
 use serde_json::Value;
 
 /// The product tests a claim on a sample, so a single continuation may differ. The claim is false if this many differ
@@ -32,39 +32,39 @@ pub fn node(value: &Value) -> ReplicaId {
 }
 
 /// The initial settings and the actions, each with the position after it.
-fn actions(session: &Session) -> Vec<(u64, Action)> {
+fn actions(session: &Session) -> Vec<(u64, Command)> {
     let (disk, conditions) = (session.base().extensions.disk, session.base().links);
-    let durations = session.sim().ids().map(|replica| Action::SetDurations { replica, durations: disk.durations });
+    let durations = session.sim().ids().map(|replica| Command::SetDurations { replica, durations: disk.durations });
     let intervals =
-        session.sim().ids().map(|replica| Action::SetSyncInterval { replica, interval_us: disk.sync_interval_us });
+        session.sim().ids().map(|replica| Command::SetSyncInterval { replica, interval_us: disk.sync_interval_us });
     let settings = durations.chain(intervals).chain([Command::SetLink { link: None, conditions }.into()]);
     settings.map(|it| (0, it)).chain(session.actions().iter().map(|it| (it.step + 1, it.command))).collect()
 }
 
-const fn is_forced_timeout(action: Action) -> bool {
-    matches!(action, Action::Command(Command::RunNow { event: EventName::Timer { timer, .. } })
+const fn is_forced_timeout(action: Command) -> bool {
+    matches!(action, Command::RunNow { event: EventName::Timer { timer, .. } }
         if matches!(timer.kind, TimerKind::Election | TimerKind::Fetch))
 }
 
 /// An action without the omitted factors.
-fn harmless(run: &Run, mut action: Action, omits: &dyn Fn(&str) -> bool) -> Option<Action> {
+fn harmless(run: &Run, mut action: Command, omits: &dyn Fn(&str) -> bool) -> Option<Command> {
     let restart = Command::Restart { replica: action.place(), is_wiped: false };
     let zero = |code, value: &mut u32| *value *= u32::from(!omits(code));
     if is_forced_timeout(action) {
         return (!omits("forced_timeout")).then_some(action);
     }
     match &mut action {
-        Action::SetDurations { durations, .. } => {
+        Command::SetDurations { durations, .. } => {
             zero("sync_time", &mut durations.sync_us);
             zero("apply_time", &mut durations.apply_us);
             zero("snapshot_time", &mut durations.snapshot_us);
         }
-        Action::StallDisk { duration_us, .. } => zero("disk_stall", duration_us),
-        Action::SetSyncInterval { interval_us, .. } => zero("sync_interval", interval_us),
-        Action::RestartFromBackup { .. } | Action::RestartTruncated { .. } if omits("data_loss") => {
+        Command::StallDisk { duration_us, .. } => zero("disk_stall", duration_us),
+        Command::SetSyncInterval { interval_us, .. } => zero("sync_interval", interval_us),
+        Command::RestartFromBackup { .. } | Command::RestartTruncated { .. } if omits("data_loss") => {
             return Some(restart.into());
         }
-        Action::Command(command) => match command {
+        command => match command {
             Command::SetLink { conditions: link, .. } => {
                 zero("message_loss", &mut link.loss_ppm);
                 let timeout_us = run.protocol.timing().shortest_timeout_ms.saturating_mul(1_000);
@@ -102,15 +102,15 @@ fn harmless(run: &Run, mut action: Action, omits: &dyn Fn(&str) -> bool) -> Opti
     Some(action)
 }
 
-pub fn is_fault(run: &Run, action: Action) -> bool {
+pub fn is_fault(run: &Run, action: Command) -> bool {
     harmless(run, action, &|_| true) != Some(action)
 }
 
 /// Repeats an action if it is still possible. A forced timeout applies to the node's present timer.
-pub fn repeat(session: &mut Session, action: Action) {
-    if session.perform_without_undo(action).is_err() && is_forced_timeout(action) {
+pub fn repeat(session: &mut Session, action: Command) {
+    if session.act_without_undo(action).is_err() && is_forced_timeout(action) {
         let event = session.sim().campaign(action.place());
-        let _ = event.map(|event| session.perform_without_undo(Command::RunNow { event }));
+        let _ = event.map(|event| session.act_without_undo(Command::RunNow { event }));
     }
 }
 
@@ -208,20 +208,20 @@ impl Experiment<'_> {
     fn undo(&self, session: &mut Session, omits: Omits<'_>) {
         use Command::{Crash, Heal, Partition, Pause, SetClock, SetCut, SetHeld, SetLink, Shutdown};
         let past: Vec<_> = actions(self.session).into_iter().filter(|it| it.0 <= self.start.position()).collect();
-        let subject = |action: Action| match action {
-            Action::Command(Crash { .. } | Shutdown { .. }) => Some((0, action.place())),
-            Action::Command(Pause { .. }) => Some((1, action.place())),
-            Action::Command(SetClock { .. }) => Some((2, action.place())),
-            Action::SetDurations { .. } => Some((3, action.place())),
-            Action::StallDisk { .. } => Some((4, action.place())),
-            Action::SetSyncInterval { .. } => Some((5, action.place())),
+        let subject = |action: Command| match action {
+            Crash { .. } | Shutdown { .. } => Some((0, action.place())),
+            Pause { .. } => Some((1, action.place())),
+            SetClock { .. } => Some((2, action.place())),
+            Command::SetDurations { .. } => Some((3, action.place())),
+            Command::StallDisk { .. } => Some((4, action.place())),
+            Command::SetSyncInterval { .. } => Some((5, action.place())),
             _ => None,
         };
         for (index, &(step, action)) in past.iter().enumerate() {
             let Some(wanted) = harmless(self.session.base(), action, &|code| omits(step, code)) else { continue };
-            let is_due = match action.as_command() {
-                Some(SetLink { .. } | SetCut { .. } | Partition { .. } | Heal) => true,
-                Some(SetHeld { .. }) => wanted != action,
+            let is_due = match action {
+                SetLink { .. } | SetCut { .. } | Partition { .. } | Heal => true,
+                SetHeld { .. } => wanted != action,
                 _ => {
                     wanted != action
                         && subject(action).is_some()
@@ -229,14 +229,14 @@ impl Experiment<'_> {
                 }
             };
             if is_due {
-                let _ = session.perform_without_undo(wanted);
+                let _ = session.act_without_undo(wanted);
             }
         }
     }
 
     fn replay(&self, omits: Omits<'_>, seed: u32, report: &mut Report) -> bool {
         let (mut session, base, end_us) = (self.start.clone(), self.session.base(), number(&self.blame["end_us"]));
-        session.perform_without_undo(Action::Reseed { seed }).unwrap();
+        session.act_without_undo(Command::Reseed { seed }).unwrap();
         self.undo(&mut session, omits);
         let limit = session.position() + 4 * self.end + 4_000;
         let run_to = |session: &mut Session, at_us: u64, events: usize| {

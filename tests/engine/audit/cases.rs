@@ -369,7 +369,7 @@ fn disconnected_client() -> Session {
         Command::SetRate { client: 0, every_us: 700_000 },
         Command::SetCut { from: client_id(0), to: id(1), is_cut: true },
     ];
-    session.perform_all(&commands).expect("the commands are possible");
+    session.act_all(&commands).expect("the commands are possible");
     session
 }
 

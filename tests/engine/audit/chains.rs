@@ -12,6 +12,7 @@ use raftwerk::reports::causes;
 use raftwerk::session::Session;
 use raftwerk::sim::{
     ClientNote, Command, HandledInput, InputSource, Property, SendOutcome, Sim, TraceEvent, TraceEventKind, WorkKind,
+    inputs_of,
 };
 use serde_json::Value;
 use std::collections::BTreeMap;
@@ -80,7 +81,7 @@ impl Past {
             if run.is_open() {
                 continue;
             }
-            crowded_steps.extend((run.last_trace().inputs().len() > 1).then_some(all.len()));
+            crowded_steps.extend((inputs_of(run.last_step()).len() > 1).then_some(all.len()));
             all.push((run.sim().clone(), run.last_step().to_vec()));
         }
         let mut inputs_by_step = BTreeMap::new();

@@ -10,7 +10,7 @@ use raftwerk::reports::narration;
 use raftwerk::scenario::Run;
 use raftwerk::session::Session;
 use raftwerk::sim::{
-    Action, ClientOptions, Command, Durations, ExtendedNote, LossCause, Placed, Property, Sim, TraceEventKind,
+    ClientOptions, Command, DiskNote, Durations, LossCause, Placed, Property, Sim, TraceEventKind, disk_notes_of,
 };
 use std::sync::LazyLock;
 
@@ -21,17 +21,17 @@ pub fn random(seed: u64, loses_data: bool) -> Run {
     for _ in 0..400 {
         let replica = faults.node(session.sim());
         let actions = match faults.below(if loses_data { 40 } else { 1 }) {
-            1 => vec![Action::TakeBackup { replica }],
-            2 => vec![crash(replica.0).into(), Action::RestartFromBackup { replica }, restart(replica.0).into()],
+            1 => vec![Command::TakeBackup { replica }],
+            2 => vec![crash(replica.0).into(), Command::RestartFromBackup { replica }, restart(replica.0).into()],
             3 => vec![
                 crash(replica.0).into(),
-                Action::RestartTruncated { replica, offset: faults.below(3) },
+                Command::RestartTruncated { replica, offset: faults.below(3) },
                 restart(replica.0).into(),
             ],
             4 => vec![set_interval(replica.0, HOUR_US)],
             _ => faults.actions(session.sim()),
         };
-        actions.into_iter().for_each(|action| _ = session.perform(action));
+        actions.into_iter().for_each(|action| _ = session.act(action));
         session.step();
         session.forget_others();
     }
@@ -55,24 +55,24 @@ pub fn troubled(seed: u64) -> Session {
             2 => set_durations(node, Durations::new(0, us, 0, mode)),
             _ => set_durations(node, Durations::new(0, 0, 10 * us, mode)),
         };
-        session.perform(action).expect("the node exists");
+        session.act(action).expect("the node exists");
     }
     if let Some((leader, _)) = session.leader().filter(|_| faults.below(2) == 0) {
         session.act(write(leader.0, 1)).expect("the leader runs");
     } else {
         let add = Command::AddClient { options: ClientOptions::default() };
-        session.perform_all(&[add, Command::SetRate { client: 0, every_us: 700_000 }]).expect("there is room");
+        session.act_all(&[add, Command::SetRate { client: 0, every_us: 700_000 }]).expect("there is room");
     }
     session
 }
 
-fn past(session: &Session) -> impl DoubleEndedIterator<Item = &Placed<Action>> {
+fn past(session: &Session) -> impl DoubleEndedIterator<Item = &Placed> {
     session.actions().iter().filter(|placed| placed.step < session.position())
 }
 
 fn durations(session: &Session, node: u8) -> Durations {
     let set = past(session).rev().find_map(|placed| match placed.command {
-        Action::SetDurations { replica, durations } if replica == id(node) => Some(durations),
+        Command::SetDurations { replica, durations } if replica == id(node) => Some(durations),
         _ => None,
     });
     set.unwrap_or(session.base().extensions.disk.durations)
@@ -80,7 +80,7 @@ fn durations(session: &Session, node: u8) -> Durations {
 
 fn is_stalled(session: &Session, node: u8) -> bool {
     let end_us = past(session).rev().find_map(|placed| match placed.command {
-        Action::StallDisk { replica, duration_us } if replica == id(node) => {
+        Command::StallDisk { replica, duration_us } if replica == id(node) => {
             Some(placed.at_us + u64::from(duration_us))
         }
         _ => None,
@@ -119,21 +119,21 @@ const SLOWNESS: [(&str, Check); 4] = [
 ];
 
 /// Whether each node has been the object of an action.
-fn had(session: &Session, nodes: &str, is_it: fn(Action) -> bool) -> bool {
+fn had(session: &Session, nodes: &str, is_it: fn(Command) -> bool) -> bool {
     let has = |node| past(session).any(|placed| placed.command.place() == id(node) && is_it(placed.command));
     named_nodes(nodes).into_iter().all(has)
 }
 
 const LOSSES: [(&str, Check); 4] = [
     ("The disks? of {nodes} lost unsynced writes", |session, parts| {
-        had(session, &parts[0], |it| matches!(it, Action::SetSyncInterval { interval_us: 1.., .. }))
-            && had(session, &parts[0], |it| matches!(it, Action::Command(Command::Crash { keep_unflushed: false, .. })))
+        had(session, &parts[0], |it| matches!(it, Command::SetSyncInterval { interval_us: 1.., .. }))
+            && had(session, &parts[0], |it| matches!(it, Command::Crash { keep_unflushed: false, .. }))
     }),
     ("The disks? of {nodes} (?:was|were) restored from a backup", |session, parts| {
-        had(session, &parts[0], |it| matches!(it, Action::RestartFromBackup { .. }))
+        had(session, &parts[0], |it| matches!(it, Command::RestartFromBackup { .. }))
     }),
     ("The disks? of {nodes} lost the end of a damaged log", |session, parts| {
-        had(session, &parts[0], |it| matches!(it, Action::RestartTruncated { .. }))
+        had(session, &parts[0], |it| matches!(it, Command::RestartTruncated { .. }))
     }),
     ("This is outside Raft’s assumptions", |session, _| !session.sim().violations().is_empty()),
 ];
@@ -161,7 +161,7 @@ pub fn audit_violation(session: &Session, text: &str, report: &mut Report) {
     let is_unconfirmed_read = session.sim().disk_losses().is_empty()
         && matches!(&session.base().protocol, ProtocolSettings::Classic(raft) if raft.reads != Reads::Index)
         && session.sim().violations()[0].property == Property::LinearizableReads;
-    let needs_remark = past(session).any(|it| it.command.as_command().is_none()) && !is_wiped && !is_unconfirmed_read;
+    let needs_remark = past(session).any(|it| it.command.concerns_disk()) && !is_wiped && !is_unconfirmed_read;
     if needs_remark && !text.contains(" of node") {
         report.fault(session, "a violation names no disk".into(), || text.to_owned());
     }
@@ -171,7 +171,7 @@ pub fn audit_violation(session: &Session, text: &str, report: &mut Report) {
 }
 
 /// The actions that follow a sentence of advice about disks.
-pub fn follow(session: &Session, advice: &str, headline: &str) -> Option<Vec<Action>> {
+pub fn follow(session: &Session, advice: &str, headline: &str) -> Option<Vec<Command>> {
     let (_, named) = headline.rsplit_once(" node")?;
     let change = |node: u8| {
         let mut it = durations(session, node);
@@ -200,9 +200,9 @@ fn runs_no_task(sim: &Sim, node: u8, duration: &str) -> bool {
     let mut later = sim.clone();
     let start_us = sim.now_us();
     while later.step() {
-        let ends = |(replica, note)| replica == id(node) && matches!(note, ExtendedNote::WorkFinished { .. });
+        let ends = |(replica, note)| replica == id(node) && matches!(note, DiskNote::WorkFinished { .. });
         let elapsed_us = u32::try_from(later.now_us() - start_us).unwrap();
-        if later.last_trace().notes().any(ends) && is_duration(duration, elapsed_us) {
+        if disk_notes_of(later.last_step()).any(ends) && is_duration(duration, elapsed_us) {
             return true;
         }
         if later.last_step().iter().any(|it| it.replica == id(node) && matches!(it.what, TraceEventKind::Task { .. })) {
@@ -214,22 +214,20 @@ fn runs_no_task(sim: &Sim, node: u8, duration: &str) -> bool {
 
 /// Whether the last event has left some of its effects to a later one, or completes those of an earlier one.
 pub fn is_split_by_work(session: &Session) -> bool {
-    session.last_trace().notes().any(|(_, note)| {
+    disk_notes_of(session.last_step()).any(|(_, note)| {
         matches!(
             note,
-            ExtendedNote::WorkStarted { is_blocking: true, .. }
-                | ExtendedNote::MessagesWithheld { .. }
-                | ExtendedNote::MessagesReleased { .. }
+            DiskNote::WorkStarted { is_blocking: true, .. }
+                | DiskNote::MessagesWithheld { .. }
+                | DiskNote::MessagesReleased { .. }
         )
     })
 }
 
 /// Whether the last event has produced a message that waits for work, and so is missing from its trace.
 pub fn withholds(session: &Session) -> bool {
-    session
-        .last_trace()
-        .notes()
-        .any(|(_, note)| matches!(note, ExtendedNote::MessagesWithheld { .. } | ExtendedNote::QueueFull { .. }))
+    disk_notes_of(session.last_step())
+        .any(|(_, note)| matches!(note, DiskNote::MessagesWithheld { .. } | DiskNote::QueueFull { .. }))
 }
 
 /// Checks the sentences about the last event.
@@ -262,7 +260,7 @@ pub fn audit_event(session: &Session, before: &Sim, report: &mut Report) {
             2 => sends(node).count() >= numbers(&parts[1])[0],
             3 => {
                 let mut crashed = sim.clone();
-                crashed.apply(Placed::by_hand(sim.steps(), sim.now_us(), crash(node - 1))).is_ok() && {
+                crashed.perform(Placed::manual(sim.steps(), sim.now_us(), crash(node - 1))).is_ok() && {
                     // The sync can end, or be overtaken by a truncation, in the same event.
                     let kept = usize::try_from(log(&crashed, node).end_offset()).unwrap();
                     kept + first >= numbers(&parts[1])[0] || !entries_lost(before, sim, node).is_empty()
@@ -281,7 +279,7 @@ pub fn audit_event(session: &Session, before: &Sim, report: &mut Report) {
             report.fault(session, format!("false: {}", EVENTS[index]), || text.clone());
         }
     }
-    if text.contains("has no effect") && sim.last_trace().notes().next().is_some() {
+    if text.contains("has no effect") && disk_notes_of(sim.last_step()).next().is_some() {
         report.fault(session, "an event that starts or ends work has no effect".into(), || text);
     }
 }

@@ -13,7 +13,7 @@ use raftwerk::raft::{Family, ProtocolSettings, ReplicaId, StateMachineRequest};
 use raftwerk::reports::causes;
 use raftwerk::scenario::Run;
 use raftwerk::session::Session;
-use raftwerk::sim::{Action, Command, Durations, Groups, LinkConditions, SyncMode};
+use raftwerk::sim::{Command, Durations, Groups, LinkConditions, SyncMode};
 
 fn settings(seed: u64, random: &mut Random) -> Run {
     let mut run = new_run(Family::ALL[usize::from(seed.is_multiple_of(2))], random.pick(&[3, 5, 5]), seed);
@@ -46,15 +46,15 @@ fn wait(session: &mut Session, ms: u64) {
     session.set_playhead(end_us);
 }
 
-fn perform(session: &mut Session, actions: impl IntoIterator<Item = impl Into<Action>>) {
-    actions.into_iter().for_each(|action| _ = session.perform_without_undo(action));
+fn perform(session: &mut Session, actions: impl IntoIterator<Item = Command>) {
+    actions.into_iter().for_each(|action| _ = session.act_without_undo(action));
 }
 
 fn write(session: &mut Session, value: u64) {
     perform(session, session.leader().map(|(replica, _)| Command::Append { replica, key: 0, value, count: 1 }));
 }
 
-fn fault(session: &Session, random: &mut Random) -> Vec<Action> {
+fn fault(session: &Session, random: &mut Random) -> Vec<Command> {
     let (sim, ids) = (session.sim(), session.sim().ids().collect::<Vec<_>>());
     let any = random.pick(&ids);
     let leader = sim.leader().map_or(any, |it| it.0);
@@ -82,13 +82,13 @@ fn fault(session: &Session, random: &mut Random) -> Vec<Action> {
                 conditions: random.pick(&[slow, LinkConditions { loss_ppm: 700_000, ..links }]),
             }]
         }
-        10 => return vec![Action::StallDisk { replica, duration_us: 20_000_000 }],
+        10 => return vec![Command::StallDisk { replica, duration_us: 20_000_000 }],
         11 => {
             let durations = Durations::new(5_000_000, 0, 0, random.pick(&[SyncMode::Blocking, SyncMode::Background]));
             return ids
                 .iter()
                 .filter(|_| random.below(3) > 0)
-                .map(|&replica| Action::SetDurations { replica, durations })
+                .map(|&replica| Command::SetDurations { replica, durations })
                 .collect();
         }
         12 if session.base().protocol.has_resignation() => {
@@ -107,7 +107,7 @@ fn fault(session: &Session, random: &mut Random) -> Vec<Action> {
             ids.iter().copied().map(crash).chain(ids.iter().map(restart)).collect()
         }
     };
-    commands.into_iter().map(Action::from).collect()
+    commands.into_iter().map(Command::from).collect()
 }
 
 /// The run, and the position after its harmless fault.
@@ -117,7 +117,7 @@ pub fn incident(seed: u64) -> (Session, u64) {
     wait(&mut session, 6_000);
     let (replica, harmless) = (session.leader().map_or(ReplicaId(0), |it| it.0), session.position() + 1);
     let drift = Command::SetClock { replica, rate_ppm: 1_010_000 };
-    perform(&mut session, [random.pick(&[Action::StallDisk { replica, duration_us: 20_000 }, drift.into()])]);
+    perform(&mut session, [random.pick(&[Command::StallDisk { replica, duration_us: 20_000 }, drift.into()])]);
     write(&mut session, 1);
     wait(&mut session, random.pick(&[2_000, 10_000]));
     for _ in 0..=random.below(3) {
@@ -195,13 +195,13 @@ fn print_chains() {
         println!("=== Seed {seed}: {} nodes, {protocol}, changed rules: {:?}", run.replicas, run.protocol.changes());
         println!("Settings: {:?}, {:?}, {:?}", run.protocol.timing(), run.links, run.extensions.disk);
         for placed in session.actions() {
-            let text = raftwerk::reports::wording::phrases(&session).action(&placed.command).plain(&[]);
-            let detail = match placed.command.as_command() {
-                Some(Command::SetLink { conditions, .. }) => format!("{conditions:?}"),
-                Some(Command::Partition { groups }) => {
+            let text = raftwerk::reports::wording::phrases(&session).command(&placed.command).plain(&[]);
+            let detail = match placed.command {
+                Command::SetLink { conditions, .. } => format!("{conditions:?}"),
+                Command::Partition { groups } => {
                     format!("Sides by node: {:?}", session.sim().ids().map(|id| groups.of(id)).collect::<Vec<_>>())
                 }
-                Some(Command::Append { value, .. }) => format!("x = {value}"),
+                Command::Append { value, .. } => format!("x = {value}"),
                 _ => String::new(),
             };
             println!("Action {} at {} ms: {text} {detail}", placed.step + 1, placed.at_us / 1_000);

@@ -8,7 +8,7 @@ use raftwerk::decision::Replay;
 use raftwerk::raft::{RoleKind, TaskKind, Verdict};
 use raftwerk::reports::{last_notable_change, narration, wording};
 use raftwerk::session::Session;
-use raftwerk::sim::{Command, ExtendedNote, HandledInput, InputSource, Sim, TraceEventKind, notes_of};
+use raftwerk::sim::{Command, DiskNote, HandledInput, InputSource, Sim, TraceEventKind, disk_notes_of, notes_of};
 use regex::Regex;
 use std::sync::LazyLock;
 
@@ -34,13 +34,13 @@ fn handled_count(session: &Session, before: &Sim) -> Option<usize> {
             })
             .sum()
     };
-    let (after, trace) = (session.sim(), session.last_trace());
-    let arrivals = trace.events.iter().filter(|event| {
+    let (after, trace) = (session.sim(), session.last_step());
+    let arrivals = trace.iter().filter(|event| {
         matches!(event.what, TraceEventKind::Delivered { summary, is_wasted: false, .. } if summary.kind.rpc().is_some())
     });
     let is_discarded = before.ids().any(|id| before.replica(id).is_some() && after.replica(id).is_none())
-        || trace.events.iter().any(|event| matches!(event.what, TraceEventKind::Command(Command::Cancel { .. })))
-        || trace.notes().any(|(_, note)| matches!(note, ExtendedNote::QueueFull { .. }));
+        || trace.iter().any(|event| matches!(event.what, TraceEventKind::Command(Command::Cancel { .. })))
+        || disk_notes_of(trace).any(|(_, note)| matches!(note, DiskNote::QueueFull { .. }));
     (!is_discarded).then(|| queued(before) + arrivals.count() - queued(after))
 }
 
@@ -60,10 +60,8 @@ fn audit_division(session: &Session, inputs: &[HandledInput], report: &mut Repor
             TraceEventKind::Sent { to, summary, .. } if summary.verdict != Verdict::REQUEST => {
                 !matches!(summary.kind.rpc(), Some("AppendEntries" | "RequestVote" | "Vote" | "PreVote"))
                     || input.source == InputSource::Message(to)
-                    || session
-                        .last_trace()
-                        .notes()
-                        .any(|(_, note)| matches!(note, ExtendedNote::MessagesReleased { .. }))
+                    || disk_notes_of(session.last_step())
+                        .any(|(_, note)| matches!(note, DiskNote::MessagesReleased { .. }))
             }
             _ => true,
         })
@@ -85,7 +83,7 @@ fn audit_division(session: &Session, inputs: &[HandledInput], report: &mut Repor
         ("one input is the trigger", inputs.iter().filter(|input| input.is_trigger).count() == 1),
     ];
     for (claim, _) in claims.into_iter().filter(|(_, holds)| !holds) {
-        report.fault(session, format!("false: {claim}"), || format!("{:?}", session.last_trace()));
+        report.fault(session, format!("false: {claim}"), || format!("{:?}", session.last_step()));
     }
     let task_count =
         |sim: &Sim| sim.last_step().iter().filter(|event| matches!(event.what, TraceEventKind::Task { .. })).count();
@@ -132,7 +130,7 @@ pub fn audit(session: &Session, inputs: &[HandledInput], report: &mut Report) {
         if inputs.len() == 1 && role_changes == 0 && !is_own {
             continue;
         }
-        let sentence = wording::describe_input(session, input.after.last_trace(), false).plain(&[]);
+        let sentence = wording::describe_input(session, input.after.last_step(), false).plain(&[]);
         audit_roles(session, input, node, &sentence, report);
         if inputs.len() == 1 && is_notable {
             audit_roles(session, input, node, &narration(session, false).brief.plain(&[]), report);

@@ -57,6 +57,7 @@ use raftwerk::raft::Variant;
 use raftwerk::reports::{Transition, applied_rules};
 use raftwerk::scenario::Run;
 use raftwerk::session::Session;
+use raftwerk::sim::{command_of, disk_notes_of};
 use report::{Exemption, Report};
 
 const SPLIT_BY_WORK: Exemption =
@@ -83,7 +84,9 @@ fn audit_events(run: Run, report: &mut Report) {
         replicas.observe(before);
         inputs.iter().for_each(|input| replicas.observe(&input.after));
         inputs::audit(&session, &inputs, report);
-        if session.last_trace().action().is_some() || session.last_trace().notes().next().is_some() {
+        if command_of(session.last_step()).is_some_and(|command| command.concerns_disk())
+            || disk_notes_of(session.last_step()).next().is_some()
+        {
             disks::audit_event(&session, before, report);
         }
         if !session.base().protocol.changes().is_empty() {

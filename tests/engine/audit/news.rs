@@ -26,11 +26,11 @@ struct Claim<'a> {
 /// The position after the user's last move, or 0.
 fn start_of_news(session: &Session) -> u64 {
     let mut past_actions = session.actions().iter().rev().filter(|action| action.step < session.position());
-    let last_move = past_actions.find(|action| match action.command.as_command() {
-        Some(Command::RunNow { event: EventName::Timer { timer, .. } }) => {
+    let last_move = past_actions.find(|action| match action.command {
+        Command::RunNow { event: EventName::Timer { timer, .. } } => {
             matches!(timer.kind, TimerKind::Election | TimerKind::Fetch)
         }
-        Some(Command::RunNow { .. } | Command::Drop { .. }) => false,
+        Command::RunNow { .. } | Command::Drop { .. } => false,
         _ => true,
     });
     last_move.map_or(0, |action| action.step + 1)
@@ -62,7 +62,7 @@ impl Claim<'_> {
     /// Whether the recent traces have a note with this cause.
     fn has_cause(&self, cause: &str) -> bool {
         let node = id(self.node(0));
-        let mut role_changes = self.session.recent().flat_map(|(_, trace)| trace).filter(|event| {
+        let mut role_changes = self.session.traces().flat_map(|(_, trace)| trace).filter(|event| {
             event.replica == node
                 && matches!(event.what, raftwerk::sim::TraceEventKind::Note(note) if note.role_change().is_some())
         });
@@ -115,7 +115,7 @@ impl Claim<'_> {
     }
 
     fn has_command(&self, is_wanted: impl Fn(Command) -> bool) -> bool {
-        self.session.actions().iter().filter_map(|action| action.command.as_command()).any(is_wanted)
+        self.session.actions().iter().map(|action| action.command).any(is_wanted)
     }
 
     fn has_lost_pre_vote(&self) -> bool {
@@ -129,7 +129,7 @@ impl Claim<'_> {
 
     /// Whether a voter has refused the named node because it had a leader.
     fn was_refused_for_leader(&self) -> bool {
-        let notes = self.session.recent().flat_map(|(_, trace)| notes_of(trace));
+        let notes = self.session.traces().flat_map(|(_, trace)| notes_of(trace));
         let refusals = notes.filter(|note| note.vote() == Some((id(self.node(0)), false)));
         refusals.filter_map(|note| note.ballot()).any(|reason| reason == Ballot::HasLeader)
     }
@@ -187,7 +187,7 @@ impl Claim<'_> {
     /// Whether the named node has reported one of these errors since the last move.
     fn has_failed_with(&self, errors: &[&str]) -> bool {
         let start = start_of_news(self.session);
-        let events = self.session.recent().filter(|&(position, _)| position >= start).flat_map(|(_, trace)| trace);
+        let events = self.session.traces().filter(|&(position, _)| position >= start).flat_map(|(_, trace)| trace);
         let mut texts =
             events.filter(|event| event.replica == id(self.node(0))).map(|event| format!("{:?}", event.what));
         texts.any(|text| errors.iter().any(|error| text.contains(error)))

@@ -13,7 +13,7 @@ use raftwerk::cause::Topic;
 use raftwerk::raft::{ReplicaId, StateMachineRequest};
 use raftwerk::reports::causes;
 use raftwerk::session::Session;
-use raftwerk::sim::{Action, Command, Sim, StepTrace, TraceEventKind};
+use raftwerk::sim::{Command, Sim, TraceEvent, TraceEventKind, inputs_of};
 use serde_json::{Value, json};
 
 const UNREPEATABLE: Exemption = Exemption { reason: "a replay does not repeat the violation", percent_max: 1 };
@@ -59,12 +59,11 @@ fn shows_interruptions(session: &Session, past: &Past, links: &[Value], report: 
     for placed in session.actions().iter().rev().filter(|it| it.step < end) {
         let step = usize::try_from(placed.step + 1).unwrap();
         let (kind, restart) = match placed.command {
-            Action::Command(Command::Crash { replica, .. } | Command::Shutdown { replica, .. })
-            | Action::FailTask { replica, .. } => {
+            Command::Crash { replica, .. } | Command::Shutdown { replica, .. } | Command::FailTask { replica, .. } => {
                 ("crash", (step..past.0.len()).find(|&at| past.0[at].0.replica(replica).is_some()))
             }
-            Action::Command(Command::Pause { .. }) => ("pause", None),
-            Action::StallDisk { duration_us: 1.., .. } => ("disk stall", None),
+            Command::Pause { .. } => ("pause", None),
+            Command::StallDisk { duration_us: 1.., .. } => ("disk stall", None),
             _ => continue,
         };
         let is_shown = links.iter().any(|link| step_of(link) == step || Some(step_of(link)) == restart);
@@ -193,8 +192,8 @@ fn stale_read(seed: u64) -> Session {
         session.run_ms(80);
     } else {
         (2..=3).for_each(|from| session.act(Command::SetCut { from: id(from), to: replica, is_cut: true }).unwrap());
-        let stall = Action::StallDisk { replica, duration_us: 5_000_000 };
-        session.perform(random.pick(&[stall, Command::Pause { replica }.into()])).unwrap();
+        let stall = Command::StallDisk { replica, duration_us: 5_000_000 };
+        session.act(random.pick(&[stall, Command::Pause { replica }.into()])).unwrap();
         let _ = session.act(Command::Append { replica, key: 1, value: 1, count: 1 });
         session.run_ms(6_000);
         let _ = session.act(Command::Resume { replica });
@@ -215,9 +214,9 @@ fn the_chain_of_a_stale_read_shows_the_interruptions_that_it_needed() {
 }
 
 /// Whether an event handles several inputs, or a node's message to itself.
-fn is_unusual(trace: StepTrace<'_>) -> bool {
-    trace.inputs().len() > 1
-        || trace.events.iter().any(|it| matches!(it.what, TraceEventKind::Delivered { from, .. } if from == it.replica))
+fn is_unusual(trace: &[TraceEvent]) -> bool {
+    inputs_of(trace).len() > 1
+        || trace.iter().any(|it| matches!(it.what, TraceEventKind::Delivered { from, .. } if from == it.replica))
 }
 
 #[test]
@@ -242,7 +241,7 @@ fn chains_explain_lost_elections_and_unusual_events_as_they_happen() {
             let has_just_lost = notes.any(|it| it["became"]["cause"] == "majority_refused");
             let topic = if has_just_lost {
                 Some(Topic::Defeat)
-            } else if is_unusual(session.last_trace()) {
+            } else if is_unusual(session.last_step()) {
                 Some(Topic::Event)
             } else if random.below(3) == 0
                 && ["cannot win", "vote is split"].iter().any(|it| headline(&session).contains(it))

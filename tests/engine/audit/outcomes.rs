@@ -12,7 +12,7 @@ use raftwerk::raft::RoleKind;
 use raftwerk::reports;
 use raftwerk::scenario::Run;
 use raftwerk::session::Session;
-use raftwerk::sim::{Action, Command, EventName, Placed, Sim, TraceEventKind};
+use raftwerk::sim::{Command, EventName, Placed, Sim, TraceEventKind};
 use serde_json::Value;
 use std::collections::BTreeMap;
 
@@ -99,8 +99,8 @@ impl Term {
 /// Replays an outcome's link from the moment of the question. `None` if it crashes a node or changes the topology.
 fn replay(session: &Session, fragment: &str) -> Option<BTreeMap<u32, Term>> {
     let mut run = Session::from_run(Run::from_link(fragment).ok()??).ok()?;
-    let is_fault = |it: &Placed<Action>| {
-        let command = it.command.as_command().filter(|_| it.step >= session.position());
+    let is_fault = |it: &Placed| {
+        let command = Some(it.command).filter(|_| it.step >= session.position());
         matches!(
             command,
             Some(Command::Crash { .. } | Command::Restart { .. } | Command::Heal | Command::SetCut { .. })
@@ -183,7 +183,7 @@ fn counts_agree(session: &Session, answer: &Value, rows: &[Value]) -> bool {
     let (asked, wait_us) = (read::<Option<u32>>(&answer["term"]), 2 * session.base().protocol.longest_timeout_us());
     let first_election = |seed| {
         let mut sim = session.sim().clone();
-        sim.perform(Placed::manual(sim.steps(), session.playhead_us(), Action::Reseed { seed })).ok()?;
+        sim.perform(Placed::manual(sim.steps(), session.playhead_us(), Command::Reseed { seed })).ok()?;
         while sim.next_due_us() <= session.playhead_us() + 3 * wait_us && sim.step() {
             if let Some((node, term)) = elected(&sim) {
                 return Some((node, term, sim.now_us() <= session.playhead_us() + wait_us));

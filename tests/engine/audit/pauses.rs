@@ -154,7 +154,7 @@ fn led_clusters() -> [Session; 2] {
 #[test]
 fn a_write_waits_for_paused_followers_and_stalled_disks() {
     for mut session in led_clusters() {
-        session.perform(stall(0, HOUR_US)).unwrap();
+        session.act(stall(0, HOUR_US)).unwrap();
         pause(&mut session, 3);
         session.append(2, 1);
         session.run_ms(100);
@@ -186,7 +186,7 @@ pub fn leader_without_successor() -> Session {
     session.append(2, 1);
     pause(&mut session, 2);
     session.run_ms(500);
-    session.perform_all(&[1, 3].map(|node| Command::SetTimeout { replica: id(node), after_us: 50_000_000 })).unwrap();
+    session.act_all(&[1, 3].map(|node| Command::SetTimeout { replica: id(node), after_us: 50_000_000 })).unwrap();
     session
 }
 
@@ -206,8 +206,8 @@ pub fn paused_rival() -> Session {
     let mut session = raft(5, json!({}));
     time_out(&mut session, 1);
     time_out(&mut session, 2);
-    session.perform_all(&[3, 4].map(|node| Command::SetCut { from: id(node), to: id(1), is_cut: true })).unwrap();
-    session.perform_all(&[2, 3].map(|node| Command::Pause { replica: id(node) })).unwrap();
+    session.act_all(&[3, 4].map(|node| Command::SetCut { from: id(node), to: id(1), is_cut: true })).unwrap();
+    session.act_all(&[2, 3].map(|node| Command::Pause { replica: id(node) })).unwrap();
     session
 }
 

@@ -17,7 +17,7 @@ pub fn quotation(link: &str) -> String {
 
 pub fn sentence(link: &str) -> String {
     let session = open(link);
-    wording::describe(&session, session.last_trace(), false).plain(&[])
+    wording::describe(&session, session.last_step(), false).plain(&[])
 }
 
 #[track_caller]
@@ -175,7 +175,7 @@ fn second_vote(variant: Variant, events: u64) -> Session {
     let number = session.sim().flights().next().map(|(key, _)| key.number).unwrap();
     let deliver = |from| Command::RunNow { event: (from, voter, number, false).into() };
     session
-        .perform_all(&[
+        .act_all(&[
             Command::SetHeld { from: second, to: voter, number, is_copy: false, is_held: true },
             deliver(first),
             Command::Crash { replica: voter, keep_unflushed: false },

@@ -8,7 +8,7 @@ use raftwerk::raft::{
 };
 use raftwerk::scenario::Run;
 use raftwerk::session::Session;
-use raftwerk::sim::{Action, ClientOptions, Command, Groups, LinkConditions, PPM, Placed, Sim};
+use raftwerk::sim::{ClientOptions, Command, Groups, LinkConditions, PPM, Placed, Sim};
 use std::collections::BTreeMap;
 
 /// A run that records its commands.
@@ -23,7 +23,7 @@ impl Recorder {
     }
 
     fn apply(&mut self, command: Command) {
-        let placed = Placed::by_hand(self.sim.steps(), self.sim.now_us(), command);
+        let placed = Placed::manual(self.sim.steps(), self.sim.now_us(), command);
         if try_apply(&mut self.sim, command) {
             self.run.commands.push(placed.into());
         }
@@ -155,7 +155,7 @@ pub fn crowded(seed: u64) -> Run {
     let mut random = Random::new(seed);
     let mut session = Session::from_run(settings(seed, &mut random)).expect("valid settings");
     let ids: Vec<ReplicaId> = session.sim().ids().collect();
-    let perform = |session: &mut Session, action: Action| _ = session.perform_without_undo(action);
+    let perform = |session: &mut Session, action: Command| _ = session.act_without_undo(action);
     let run = |session: &mut Session, events| (0..events).for_each(|_| _ = session.step());
     for _ in 0..16 {
         run(&mut session, random.below(25));
@@ -167,13 +167,13 @@ pub fn crowded(seed: u64) -> Run {
         match random.below(8) {
             0 | 1 => perform(&mut session, Command::SetTimeout { replica, after_us: 0 }.into()),
             2..=4 => {
-                perform(&mut session, Action::StallDisk { replica, duration_us: 60_000_000 });
+                perform(&mut session, Command::StallDisk { replica, duration_us: 60_000_000 });
                 for _ in 0..3 {
                     let value = session.position();
                     perform(&mut session, Command::Append { replica: leader, key: 0, value, count: 1 }.into());
                     run(&mut session, random.below(12));
                 }
-                perform(&mut session, Action::StallDisk { replica, duration_us: 0 });
+                perform(&mut session, Command::StallDisk { replica, duration_us: 0 });
             }
             5 => {
                 session.step_task();

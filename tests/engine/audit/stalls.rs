@@ -209,8 +209,7 @@ fn had_majority_before_change(session: &Session) -> bool {
     let (sim, leader) = (session.sim(), newest_leader(session.sim()).expect("a leader"));
     let is_linked =
         |peer| peer == leader || is_running(sim, peer) && delivers(sim, leader, peer) && delivers(sim, peer, leader);
-    let changes =
-        session.actions().iter().filter(|it| matches!(it.command.as_command(), Some(Command::ChangeMembers { .. })));
+    let changes = session.actions().iter().filter(|it| matches!(it.command, Command::ChangeMembers { .. }));
     let mut old_voters = changes.filter_map(|change| Some(nodes(session.after_step(change.step)?.voters().all())));
     old_voters.any(|voters| suffices(sim, &those(sim, is_linked), &[voters], true))
 }
@@ -440,7 +439,7 @@ pub fn audit(mut session: Session, report: &mut Report) {
             let fault = if is_true { format!("the advice is wrong: {kind}") } else { format!("false: {symptom}") };
             report.fault(&session, fault, || format!("{text} after {followed:?} {}", describe(session.sim())));
         } else if let Some(actions) = disks::follow(&session, advice.trim_end_matches('.'), &cause) {
-            session.perform_all(&actions).expect("the nodes exist");
+            session.act_all(&actions).expect("the nodes exist");
             followed.push(text);
             continue;
         } else if !is_hopeless && !advice.split_terminator('.').all(|sentence| follow(&mut session, sentence.trim())) {

@@ -462,8 +462,8 @@ fn audit_transfer(session: &Session, results: &Results, end: u64, name: &str, re
             *position <= end && matches!(fact, Fact::SteppedDown { node, .. } if *node == leader)
         });
         let was_asked = session.actions().iter().filter(|action| action.step < end).any(|action| {
-            matches!(action.command.as_command(),
-                Some(Command::Transfer { replica, to }) if replica == id(leader) && to.is_none_or(|to| to == id(successor)))
+            matches!(action.command,
+                Command::Transfer { replica, to } if replica == id(leader) && to.is_none_or(|to| to == id(successor)))
         });
         report.reach(HANDED_OVER, || name.to_owned());
         if !has_stepped_down || !was_asked {
@@ -535,13 +535,11 @@ fn audit_run(mut run: Run, alter: &dyn Fn(String) -> String, report: &mut Report
                 session.actions().iter().any(|it| {
                     it.step >= since
                         && matches!(
-                            it.command.as_command(),
-                            Some(
-                                Command::Append { .. }
-                                    | Command::ClientRequest { .. }
-                                    | Command::SetRate { .. }
-                                    | Command::Edit { .. }
-                            )
+                            it.command,
+                            Command::Append { .. }
+                                | Command::ClientRequest { .. }
+                                | Command::SetRate { .. }
+                                | Command::Edit { .. }
                         )
                 })
             };

@@ -150,7 +150,7 @@ fn every_event_has_a_specific_and_true_name() {
                 if !report.skips(UNCHECKED, describes(name, &inputs[0]).is_none())
                     && !remaining.any(|input| describes(name, input) == Some(true))
                 {
-                    report.fault(&session, kind, || format!("{} {:?}", event.name, session.last_trace()));
+                    report.fault(&session, kind, || format!("{} {:?}", event.name, session.last_step()));
                 }
             }
         }

@@ -8,7 +8,7 @@ use raftwerk::explain::Question;
 use raftwerk::reports;
 use raftwerk::reports::{describe_last_event, export, last_notable_change, narration, wording};
 use raftwerk::session::Session;
-use raftwerk::sim::{Command, EventName, TraceEventKind};
+use raftwerk::sim::{Command, EventName, TraceEventKind, inputs_of};
 
 /// Changes, and the standard words that they make false.
 const FALSE_UNDER: &[(&[&str], &str)] = &[
@@ -37,14 +37,13 @@ pub fn audit_text(session: &Session, field: &str, text: &str, report: &mut Repor
 
 /// The texts of `apply`, `explain` and `trace`, and the narration of both views.
 pub fn audit_event(session: &Session, report: &mut Report) {
-    let (trace, step) = (session.last_trace(), session.position());
+    let (trace, step) = (session.last_step(), session.position());
     let is_forced = trace
-        .events
         .iter()
         .any(|it| matches!(it.what, TraceEventKind::Command(Command::RunNow { event: EventName::Timer { .. } })));
     let protocol = describe_last_event(session).plain(&[]);
     if let Some((event, reason)) = protocol.split_once(" Event ").and_then(|(_, it)| it.split_once(": ")) {
-        let (_, events) = session.recent().find(|it| it.0.to_string() == event).expect("a recent event");
+        let (_, events) = session.traces().find(|it| it.0.to_string() == event).expect("a recent event");
         if !events.iter().any(|it| sentence(session, it) == Some(reason.replace("epoch", "term"))) {
             report.fault(session, "the narration misquotes a voter".into(), || protocol.clone());
         }
@@ -53,7 +52,7 @@ pub fn audit_event(session: &Session, report: &mut Report) {
     if last_notable_change(session).is_some_and(|it| it.0 == step) {
         texts.push(("Simple", narration(session, false).brief.plain(&[])));
     }
-    for input in trace.inputs() {
+    for input in inputs_of(trace) {
         for event in &input.events {
             let TraceEventKind::Note(note) = event.what else { continue };
             texts.push((
@@ -62,7 +61,7 @@ pub fn audit_event(session: &Session, report: &mut Report) {
             ));
         }
     }
-    let is_by_hand = trace.events.iter().any(|it| matches!(it.what, TraceEventKind::Command(Command::RunNow { .. })));
+    let is_by_hand = trace.iter().any(|it| matches!(it.what, TraceEventKind::Command(Command::RunNow { .. })));
     for (field, text) in texts {
         audit_text(session, field, &text, report);
         let expiry = [

@@ -9,7 +9,7 @@ use raftwerk::raft::{Family, ReplicaId, RoleKind};
 use raftwerk::reports::{causes, wording};
 use raftwerk::scenario::Run;
 use raftwerk::session::Session;
-use raftwerk::sim::{Action, Command};
+use raftwerk::sim::Command;
 
 /// Checks the first chain other than that of a lost election.
 #[track_caller]
@@ -197,14 +197,14 @@ fn a_timeout_that_is_forced_on_a_busy_node_does_not_expire() {
         let (mut session, replica) = (Session::from_run(new_run(family, 3, 1)).unwrap(), ReplicaId(1));
         assert!(session.elect(LEADER));
         session.run_ms(2_000);
-        session.perform_all(&[Action::StallDisk { replica, duration_us: 700_000 }, write(1).into()]).unwrap();
+        session.act_all(&[Command::StallDisk { replica, duration_us: 700_000 }, write(1).into()]).unwrap();
         while !session.sim().has_unfinished_work(replica) && session.step() {}
         session.act(Command::RunNow { event: session.sim().campaign(replica).unwrap() }).unwrap();
         let forced = session.position();
         while session.sim().status(replica).unwrap().role == RoleKind::Follower && session.position() < forced + 100 {
             session.step();
         }
-        let text = wording::describe(&session, session.last_trace(), false).plain(&[]);
+        let text = wording::describe(&session, session.last_step(), false).plain(&[]);
         let is_neutral = text.contains("Node 2 becomes a") || text.contains("Node 2 stops following");
         assert!(session.position() > forced && is_neutral && !text.contains("expired"), "{text}");
     }

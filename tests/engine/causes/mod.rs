@@ -14,7 +14,7 @@ use raftwerk::raft::{Family, Payload, ReplicaId, RoleKind, Variant};
 use raftwerk::reports::causes;
 use raftwerk::scenario::Run;
 use raftwerk::session::Session;
-use raftwerk::sim::{Action, Command, Groups, LinkConditions, MarkKind, Plan};
+use raftwerk::sim::{Command, Groups, LinkConditions, MarkKind, Plan};
 use serde_json::Value;
 
 const LEADER: ReplicaId = ReplicaId(0);
@@ -44,7 +44,7 @@ fn play(family: Family, seed: u64, faults: &[Fault], end_ms: u64) -> Session {
     let mut session = Session::from_run(new_run(family, 5, seed)).unwrap();
     assert!(session.elect(LEADER));
     for &(at_ms, command) in faults.iter().flatten() {
-        session.schedule(Plan { at_us: at_ms * 1_000, command: Action::Command(command) }).unwrap();
+        session.schedule(Plan { at_us: at_ms * 1_000, command: command }).unwrap();
     }
     while session.next_due_us() <= end_ms * 1_000 && session.step_unseen() {}
     session.look_back();
@@ -229,14 +229,17 @@ fn every_counterexample_marks_where_the_standard_rules_differ_and_gives_the_reas
         assert_eq!(links.iter().filter(|link| link["is_deviation"] == true).count(), 1, "{change}");
         assert!(links.len() > 1 && chain["reason"].as_str().is_some_and(|it| it.len() > 50), "{change}");
         let needs_membership = change == Variant::CommitIfOnAll.name();
-        let is_extra = |action: Action| match action.as_command() {
-            Some(Command::ChangeMembers { .. }) => !needs_membership,
-            command => matches!(
-                command,
-                None | Some(
-                    Command::TakeSnapshot { .. } | Command::Transfer { .. } | Command::Restart { is_wiped: true, .. }
-                )
-            ),
+        let is_extra = |action: Command| match action {
+            Command::ChangeMembers { .. } => !needs_membership,
+            command => {
+                command.concerns_disk()
+                    || matches!(
+                        command,
+                        Command::TakeSnapshot { .. }
+                            | Command::Transfer { .. }
+                            | Command::Restart { is_wiped: true, .. }
+                    )
+            }
         };
         assert!(
             Variant::named(change).is_none() || !session.actions().iter().any(|it| is_extra(it.command)),

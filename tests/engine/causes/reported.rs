@@ -9,7 +9,7 @@ use raftwerk::raft::{Family, ProtocolSettings, ReplicaId, StateMachineRequest};
 use raftwerk::reports::{causes, narration};
 use raftwerk::scenario::Run;
 use raftwerk::session::Session;
-use raftwerk::sim::{Action, Command, Durations, LinkConditions, PPM, SyncMode};
+use raftwerk::sim::{Command, Durations, LinkConditions, PPM, SyncMode};
 
 const FOUR_CRASHES: &str =
     "1.AAEDAQQA3AsBuBcC9AMPAAAFAQIFBC0GAwYEwubqAcCaDMCaDMCaDAQAAQAAAgAAAwAABAAAAAAErII0qAi2AQDChvgHAYKJk_MKTIrAgQ";
@@ -111,7 +111,7 @@ fn a_fault_that_only_shifted_the_timing_is_not_a_cause() {
     for (family, seed) in Family::ALL.into_iter().flat_map(|family| (0..20).map(move |seed| (family, seed))) {
         let mut session = Session::from_run(new_run(family, 5, seed)).unwrap();
         assert!(session.elect(LEADER));
-        session.perform_all(&[Action::StallDisk { replica: LEADER, duration_us: 200_000 }, write(1).into()]).unwrap();
+        session.act_all(&[Command::StallDisk { replica: LEADER, duration_us: 200_000 }, write(1).into()]).unwrap();
         session.run_ms(if seed % 2 == 0 { 30_000 } else { 300 });
         session.act(crash(0)).unwrap();
         while session.leader().is_none() && session.step() {}
@@ -156,7 +156,7 @@ fn blocked_links_are_listed_and_a_sync_mode_without_a_duration_is_not_a_cause() 
     let cuts = (1..4).map(|from| (6_000, Command::SetCut { from: ReplicaId(from), to: LEADER, is_cut: true }));
     let mut session = play(Family::PAPER, 1, &[cuts.collect()], 6_500);
     let durations = Durations::new(0, 0, 0, SyncMode::Background);
-    session.perform_all(&[Action::SetDurations { replica: LEADER, durations }, write(1).into()]).unwrap();
+    session.act_all(&[Command::SetDurations { replica: LEADER, durations }, write(1).into()]).unwrap();
     session.run_ms(500);
     check(&session, None, &["blocked_links"], &["the links 2 → 1, 3 → 1 and 4 → 1"]);
 }
@@ -228,7 +228,7 @@ fn a_frozen_leader_is_the_cause_of_its_step_down_after_any_time() {
         if let ProtocolSettings::Classic(raft) = &mut run.protocol {
             raft.rules.check_quorum = true;
         }
-        let slow = |sync_us, apply_us| Action::SetDurations {
+        let slow = |sync_us, apply_us| Command::SetDurations {
             replica,
             durations: Durations::new(sync_us, apply_us, 0, SyncMode::default()),
         };
@@ -236,12 +236,12 @@ fn a_frozen_leader_is_the_cause_of_its_step_down_after_any_time() {
             ("pause", Command::Pause { replica }.into()),
             ("sync_time", slow(duration_us, 0)),
             ("apply_time", slow(0, duration_us)),
-            ("disk_stall", Action::StallDisk { replica, duration_us }),
+            ("disk_stall", Command::StallDisk { replica, duration_us }),
         ] {
             let mut session = Session::from_run(run.clone()).unwrap();
             assert!(session.elect(LEADER));
             session.run_ms(2_000);
-            session.perform_all(&[freeze]).unwrap();
+            session.act_all(&[freeze]).unwrap();
             if kind == "pause" {
                 session.run_ms(u64::from(seconds) * 1_000);
                 session.act(Command::Resume { replica }).unwrap();

@@ -12,8 +12,8 @@ use raftwerk::raft::{
 use raftwerk::scenario::Run;
 use raftwerk::session::Session;
 use raftwerk::sim::{
-    Action, ClientNote, ClientOptions, Command, LinkConditions, Placed, Property, SendOutcome, Sim, Stream,
-    TraceEventKind, scale,
+    ClientNote, ClientOptions, Command, LinkConditions, Placed, Property, SendOutcome, Sim, Stream, TraceEventKind,
+    scale,
 };
 use std::collections::BTreeMap;
 use std::sync::Mutex;
@@ -36,7 +36,7 @@ type Coverage = BTreeMap<&'static str, u64>;
 struct Trial {
     scenario: Run,
     sim: Sim,
-    commands: Vec<Placed<Action>>,
+    commands: Vec<Placed>,
     random: Stream,
     /// The highest number delivered on each link.
     delivered: BTreeMap<(ReplicaId, ReplicaId), u32>,
@@ -115,8 +115,8 @@ impl Trial {
     }
 
     fn act(&mut self, command: Command) -> bool {
-        let placed = Placed::by_hand(self.sim.steps(), self.sim.now_us(), command);
-        if self.sim.apply(placed).is_err() {
+        let placed = Placed::manual(self.sim.steps(), self.sim.now_us(), command);
+        if self.sim.perform(placed).is_err() {
             return false;
         }
         self.commands.push(placed.into());

@@ -5,7 +5,7 @@ use crate::slow_disks::{Faults, MODES, production, set_durations, settled, stall
 use crate::unsynced::{HOUR_US, crash, restart, set_interval, wait};
 use raftwerk::raft::{ExecutorMode, Family, ProtocolSettings, ReplicaId, TaskKind};
 use raftwerk::session::Session;
-use raftwerk::sim::{Command, Durations, EventName, ExtendedNote, Plan, QUEUE_MAX, SyncMode, WorkKind};
+use raftwerk::sim::{Command, DiskNote, Durations, EventName, Plan, QUEUE_MAX, SyncMode, WorkKind, disk_notes_of};
 
 const LEADER: ReplicaId = ReplicaId(0);
 
@@ -36,8 +36,8 @@ fn append(session: &mut Session) {
     wait(session, linger_us(session));
 }
 
-fn notes(session: &Session) -> Vec<ExtendedNote> {
-    session.last_trace().notes().map(|(_, note)| note).collect()
+fn notes(session: &Session) -> Vec<DiskNote> {
+    disk_notes_of(session.last_step()).map(|(_, note)| note).collect()
 }
 
 #[test]
@@ -81,7 +81,7 @@ fn commit_latency_follows_from_sync_time_and_link_delay() {
 fn a_blocking_sync_queues_timers_and_messages_and_a_background_sync_does_not() {
     for (family, mode) in Family::ALL.into_iter().flat_map(|family| MODES.map(|mode| (family, mode))) {
         let mut session = idle(family);
-        session.perform(set_durations(0, syncing(700_000, mode))).unwrap();
+        session.act(set_durations(0, syncing(700_000, mode))).unwrap();
         let end = session.sim().committed_log().end_offset();
         append(&mut session);
         let (start_us, sent) = (session.playhead_us(), session.sim().sent().iter().sum::<u32>());
@@ -110,9 +110,9 @@ fn a_blocking_sync_queues_timers_and_messages_and_a_background_sync_does_not() {
 fn one_background_sync_covers_all_writes_that_waited_for_it() {
     for (mode, syncs) in [(SyncMode::Blocking, 5), (SyncMode::Background, 2)] {
         let mut session = idle(Family::Classic);
-        session.perform(set_durations(0, syncing(10_000, mode))).unwrap();
+        session.act(set_durations(0, syncing(10_000, mode))).unwrap();
         let (start_us, end) = (session.playhead_us(), session.sim().committed_log().end_offset());
-        session.perform_all(&[1, 2, 3, 4, 5].map(|value| write(0, value))).unwrap();
+        session.act_all(&[1, 2, 3, 4, 5].map(|value| write(0, value))).unwrap();
         while session.sim().committed_log().end_offset() < end + 5 {
             session.step();
         }
@@ -124,7 +124,7 @@ fn one_background_sync_covers_all_writes_that_waited_for_it() {
 fn applying_takes_time_per_entry_and_a_snapshot_follows_it() {
     for family in Family::ALL {
         let mut session = idle(family);
-        session.perform(set_durations(0, Durations::new(0, 7_000, 50_000, SyncMode::Background))).unwrap();
+        session.act(set_durations(0, Durations::new(0, 7_000, 50_000, SyncMode::Background))).unwrap();
         session.act(Command::Append { replica: LEADER, key: 0, value: 1, count: 3 }).unwrap();
         while session.sim().busy(LEADER).is_none() {
             session.step();
@@ -132,7 +132,7 @@ fn applying_takes_time_per_entry_and_a_snapshot_follows_it() {
         let apply = session.sim().busy(LEADER).unwrap();
         assert_eq!((apply.kind, apply.entries, apply.end_us - apply.start_us), (WorkKind::Apply, 3, 21_000));
         session.act(Command::TakeSnapshot { replica: LEADER }).unwrap();
-        assert_eq!(notes(&session), [ExtendedNote::TaskQueued { work: WorkKind::Apply, from: None }]);
+        assert_eq!(notes(&session), [DiskNote::TaskQueued { work: WorkKind::Apply, from: None }]);
         wait(&mut session, 21_000);
         let snapshot = session.sim().busy(LEADER).unwrap();
         assert_eq!(
@@ -146,7 +146,7 @@ fn applying_takes_time_per_entry_and_a_snapshot_follows_it() {
 fn actions_move_the_end_of_a_sync_in_progress() {
     for family in Family::ALL {
         let mut session = idle(family);
-        session.perform(set_durations(0, syncing(100_000, SyncMode::Blocking))).unwrap();
+        session.act(set_durations(0, syncing(100_000, SyncMode::Blocking))).unwrap();
         append(&mut session);
         let start_us = session.playhead_us();
         let remaining_us = |session: &Session| session.sim().busy(LEADER).map(|work| work.end_us - start_us);
@@ -156,20 +156,20 @@ fn actions_move_the_end_of_a_sync_in_progress() {
             (stall(0, 500_000), Some(510_000)),
             (stall(0, 0), Some(300_000)),
         ] {
-            session.perform(action).unwrap();
+            session.act(action).unwrap();
             assert_eq!(remaining_us(&session), expected_us);
         }
         let number = session.sim().busy(LEADER).unwrap().task.try_into().unwrap();
         let run_now = Command::RunNow { event: EventName::Task { replica: LEADER, number } };
         for action in [set_durations(0, syncing(5_000, SyncMode::Blocking)), set_interval(0, 1_000), run_now.into()] {
             let mut ended = session.clone();
-            ended.perform(action).unwrap();
-            assert!(notes(&ended).contains(&ExtendedNote::WorkFinished { work: WorkKind::Sync, duration_us: 10_000 }));
+            ended.act(action).unwrap();
+            assert!(notes(&ended).contains(&DiskNote::WorkFinished { work: WorkKind::Sync, duration_us: 10_000 }));
         }
         session.act(Command::Pause { replica: LEADER }).unwrap();
         wait(&mut session, 400_000);
         session.act(Command::Resume { replica: LEADER }).unwrap();
-        assert!(notes(&session).contains(&ExtendedNote::WorkFinished { work: WorkKind::Sync, duration_us: 410_000 }));
+        assert!(notes(&session).contains(&DiskNote::WorkFinished { work: WorkKind::Sync, duration_us: 410_000 }));
     }
 }
 
@@ -191,10 +191,10 @@ fn a_crash_during_a_sync_loses_the_write_within_the_assumptions() {
     for (family, keep_unflushed) in Family::ALL.into_iter().flat_map(|family| [(family, false), (family, true)]) {
         let mut session = idle(family);
         let end = session.sim().committed_log().end_offset();
-        session.perform(stall(0, HOUR_US)).unwrap();
+        session.act(stall(0, HOUR_US)).unwrap();
         append(&mut session);
         session.act(Command::Crash { replica: LEADER, keep_unflushed }).unwrap();
-        assert_eq!(notes(&session) == [ExtendedNote::SyncInterrupted { entries: 1 }], !keep_unflushed);
+        assert_eq!(notes(&session) == [DiskNote::SyncInterrupted { entries: 1 }], !keep_unflushed);
         assert_eq!(session.sim().disk_log(LEADER).unwrap().end_offset(), end + u64::from(keep_unflushed));
         assert!(!session.sim().has_lost_a_disk());
     }
@@ -204,11 +204,11 @@ fn a_crash_during_a_sync_loses_the_write_within_the_assumptions() {
 fn a_stall_postpones_periodic_syncs() {
     for (stall_us, lost) in [(0, 0), (5_000_000, 1)] {
         let mut session = idle(Family::Classic);
-        session.perform_all(&[set_interval(1, 100_000), stall(1, stall_us), write(0, 1).into()]).unwrap();
+        session.act_all(&[set_interval(1, 100_000), stall(1, stall_us), write(0, 1).into()]).unwrap();
         wait(&mut session, 1_000_000);
         let end = session.sim().committed_log().end_offset();
         assert_eq!(session.sim().first_unsynced(ReplicaId(1), session.playhead_us()), (lost > 0).then_some(end - 1));
-        session.perform_all(&[crash(1), restart(1)]).unwrap();
+        session.act_all(&[crash(1), restart(1)]).unwrap();
         assert_eq!(session.sim().log(ReplicaId(1)).unwrap().end_offset(), end - lost);
     }
 }
@@ -222,12 +222,12 @@ fn a_full_queue_drops_and_reports_further_messages_and_the_node_recovers() {
         run.client.form = form;
         let mut session = settled(run);
         // Node 3 must persist a new term, so in the background it withholds every response.
-        session.perform_all(&[set_durations(2, syncing(0, mode)), stall(2, 150_000_000)]).unwrap();
+        session.act_all(&[set_durations(2, syncing(0, mode)), stall(2, 150_000_000)]).unwrap();
         session.act(Command::Transfer { replica: LEADER, to: Some(ReplicaId(1)) }).unwrap();
         let mut sim = session.sim().clone();
         let (end_us, mut reports) = (sim.now_us() + 160_000_000, 0);
         while sim.now_us() < end_us && sim.step() {
-            if sim.last_trace().notes().any(|(_, note)| note == ExtendedNote::QueueFull { limit: QUEUE_MAX }) {
+            if disk_notes_of(sim.last_step()).any(|(_, note)| note == DiskNote::QueueFull { limit: QUEUE_MAX }) {
                 let node = sim.node_work(ReplicaId(2), sim.now_us());
                 let waiting = node.withheld.max(node.ready.len() + node.scheduled.len() + node.inbox);
                 assert_eq!(waiting, QUEUE_MAX as usize);

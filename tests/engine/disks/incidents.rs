@@ -6,7 +6,7 @@ use crate::unsynced::{commit, crash, lost_write, restart, wait};
 use raftwerk::raft::{Family, ReplicaId};
 use raftwerk::reports::{narration, wording};
 use raftwerk::session::Session;
-use raftwerk::sim::{Action, Command, Durations, Groups, MarkKind, Property, SyncMode};
+use raftwerk::sim::{Command, Durations, Groups, MarkKind, Property, SyncMode};
 
 const SECOND_US: u32 = 1_000_000;
 
@@ -44,7 +44,7 @@ fn two_of_three_slow_disks_go_unnoticed_until_a_write_deposes_the_leader() {
     for mut session in each_cluster(3) {
         let (leader, end) = (session.leader(), committed(&session));
         let slow = |node, seconds| set_durations(node, syncing(seconds * SECOND_US, SyncMode::Blocking));
-        session.perform_all(&[slow(1, 9), slow(2, 15)]).unwrap();
+        session.act_all(&[slow(1, 9), slow(2, 15)]).unwrap();
         wait_s(&mut session, 30);
         assert_eq!(session.leader(), leader);
         session.act(write(0, 1)).unwrap();
@@ -53,7 +53,7 @@ fn two_of_three_slow_disks_go_unnoticed_until_a_write_deposes_the_leader() {
         wait_s(&mut session, 60);
         assert_eq!((session.leader(), committed(&session)), (None, end));
         assert_headline(&session, "Nobody is getting elected. A disk sync takes up to 15.000 s on nodes 2 and 3.");
-        session.perform(slow(1, 0)).unwrap();
+        session.act(slow(1, 0)).unwrap();
         wait_s(&mut session, 40);
         assert!(committed(&session) > end);
     }
@@ -63,9 +63,7 @@ fn two_of_three_slow_disks_go_unnoticed_until_a_write_deposes_the_leader() {
 fn slow_background_writes_delay_commits_but_keep_the_leader() {
     for mut session in each_cluster(3) {
         let (leader, end, marks) = (session.leader(), committed(&session), session.marks().len());
-        session
-            .perform_all(&[0, 1, 2].map(|node| set_durations(node, syncing(2_500_000, SyncMode::Background))))
-            .unwrap();
+        session.act_all(&[0, 1, 2].map(|node| set_durations(node, syncing(2_500_000, SyncMode::Background)))).unwrap();
         session.act(write(0, 1)).unwrap();
         wait_s(&mut session, 4);
         assert_why(&session, "a disk sync takes 2.500 s");
@@ -82,7 +80,7 @@ fn a_stalled_leader_is_replaced_only_if_its_sync_blocks() {
         for mut session in each_cluster(3) {
             let leader = session.leader();
             session
-                .perform_all(&[set_durations(0, syncing(0, mode)), stall(0, 120 * SECOND_US), write(0, 1).into()])
+                .act_all(&[set_durations(0, syncing(0, mode)), stall(0, 120 * SECOND_US), write(0, 1).into()])
                 .unwrap();
             wait_s(&mut session, 30);
             assert_eq!(session.leader() == leader, mode == SyncMode::Background);
@@ -98,7 +96,7 @@ fn a_stalled_leader_is_replaced_only_if_its_sync_blocks() {
 fn a_leader_that_applies_slowly_is_deposed() {
     for mut session in each_cluster(3) {
         let (_, term) = session.leader().unwrap();
-        session.perform(set_durations(0, Durations::new(0, 3 * SECOND_US, 0, SyncMode::Blocking))).unwrap();
+        session.act(set_durations(0, Durations::new(0, 3 * SECOND_US, 0, SyncMode::Blocking))).unwrap();
         session.act(Command::Append { replica: ReplicaId(0), key: 0, value: 1, count: 4 }).unwrap();
         wait_s(&mut session, 10);
         assert!(session.leader().is_some_and(|(leader, later)| leader != ReplicaId(0) && later > term));
@@ -109,9 +107,9 @@ fn a_leader_that_applies_slowly_is_deposed() {
 #[test]
 fn a_member_that_is_restored_from_a_backup_has_its_lost_entries_named() {
     let mut session = cluster(Family::Classic, 3, 1);
-    session.perform(Action::TakeBackup { replica: ReplicaId(2) }).unwrap();
+    session.act(Command::TakeBackup { replica: ReplicaId(2) }).unwrap();
     commit(&mut session, 3);
-    session.perform_all(&[crash(2).into(), Action::RestartFromBackup { replica: ReplicaId(2) }]).unwrap();
+    session.act_all(&[crash(2).into(), Command::RestartFromBackup { replica: ReplicaId(2) }]).unwrap();
     let brief = narration(&session, false).brief.plain(&[]);
     assert!(brief.starts_with("Node 3’s disk") && brief.ends_with("loses entry 2 to entry 4."), "{brief}");
 }
@@ -121,15 +119,15 @@ fn truncating_at_a_damaged_entry_loses_committed_entries_and_stopping_does_not()
     for (family, truncates) in Family::ALL.into_iter().flat_map(|family| [(family, true), (family, false)]) {
         let mut session = cluster(family, 5, 1);
         let offset = committed(&session).try_into().unwrap();
-        session.perform_all(&[crash(3), crash(4)]).unwrap();
+        session.act_all(&[crash(3), crash(4)]).unwrap();
         commit(&mut session, 3);
         let mut groups = Groups::default();
         [1, 2].into_iter().for_each(|node| groups.put(ReplicaId(node), 1));
-        session.perform_all(&[crash(0), Command::Partition { groups }]).unwrap();
+        session.act_all(&[crash(0), Command::Partition { groups }]).unwrap();
         wait_s(&mut session, 1);
-        session.perform_all(&[restart(3), restart(4)]).unwrap();
+        session.act_all(&[restart(3), restart(4)]).unwrap();
         if truncates {
-            session.perform(Action::RestartTruncated { replica: ReplicaId(0), offset }).unwrap();
+            session.act(Command::RestartTruncated { replica: ReplicaId(0), offset }).unwrap();
         }
         wait_s(&mut session, 30);
         let violation = session.sim().violations().first().copied();

@@ -13,14 +13,14 @@ use raftwerk::raft::{AnyMessage, Either, ReplicaId};
 use raftwerk::scenario::Run;
 use raftwerk::session::Session;
 use raftwerk::sim::{
-    Action, Command, Durations, ExtendedNote, LinkConditions, NetworkMessage, Placed, QUEUE_MAX, Sim, TraceEventKind,
+    Command, DiskNote, Durations, LinkConditions, NetworkMessage, Placed, QUEUE_MAX, Sim, TraceEventKind, disk_notes_of,
 };
 
 fn start(run: Run) -> Sim {
     Session::from_run(run).unwrap().sim().clone()
 }
 
-fn perform(sim: &mut Sim, action: impl Into<Action>) -> bool {
+fn perform(sim: &mut Sim, action: Command) -> bool {
     sim.perform(Placed::manual(sim.steps(), sim.now_us(), action.into())).is_ok()
 }
 
@@ -48,8 +48,8 @@ fn no_safety_property_is_violated_and_queues_are_bounded() {
     for seed in seeds(1_000).chain([10_051]) {
         let sim = play(seed, 2_000, |sim| {
             assert_eq!(sim.violations(), [], "seed {seed}");
-            for (id, note) in sim.last_trace().notes() {
-                interrupted += u32::from(matches!(note, ExtendedNote::SyncInterrupted { entries: 1.. }));
+            for (id, note) in disk_notes_of(sim.last_step()) {
+                interrupted += u32::from(matches!(note, DiskNote::SyncInterrupted { entries: 1.. }));
                 let queued = sim.raft_client(id).map_or(0, |client| client.queue().len() + client.inbox_len());
                 // A message can bring a state poll with it.
                 assert!(queued <= QUEUE_MAX as usize + 1, "seed {seed}");
@@ -131,8 +131,12 @@ fn a_cluster_commits_again_once_its_faults_end() {
             for action in faults.actions(&sim) {
                 // Other faults, such as a cancelled task, can outlast the repair.
                 if matches!(
-                    action.as_command(),
-                    None | Some(Command::Append { .. } | Command::Crash { .. } | Command::Restart { .. })
+                    action,
+                    Command::SetDurations { .. }
+                        | Command::StallDisk { .. }
+                        | Command::Append { .. }
+                        | Command::Crash { .. }
+                        | Command::Restart { .. }
                 ) {
                     perform(&mut sim, action);
                 }
@@ -171,7 +175,7 @@ fn zero_durations_change_nothing() {
         let mut timed = start(run);
         for _ in 0..600 {
             // A cancelled poll is made up for differently when a message passes through the queue.
-            let commands = faults.actions(&plain).into_iter().filter_map(|action| action.as_command());
+            let commands = faults.actions(&plain).into_iter().filter(|command| !command.concerns_disk());
             for command in commands.filter(|command| !matches!(command, Command::Cancel { .. })) {
                 assert_eq!(perform(&mut plain, command), perform(&mut timed, command), "seed {seed}");
             }
@@ -188,7 +192,7 @@ fn runs_replay_from_their_links_and_task_by_task() {
         let mut session = Session::from_run(faults.cluster(seed)).unwrap();
         for _ in 0..400 {
             for action in faults.actions(session.sim()) {
-                let _ = session.perform(action);
+                let _ = session.act(action);
             }
             let sim = session.sim();
             assert!(sim.next_event().is_none_or(|next| sim.pending().contains(&next)), "seed {seed}");

@@ -29,11 +29,11 @@ fn study(session: &Session, preset: Preset, sync_ms: u32) -> Result<Study, Input
 #[test]
 fn a_forecast_adds_both_syncs_to_the_round_trip_and_names_a_stall() {
     let mut session = settled(production(Family::Classic, 3, 1, 2_000));
-    session.perform_all(&[crash(0).into(), stall(2, 500_000)]).unwrap();
+    session.act_all(&[crash(0).into(), stall(2, 500_000)]).unwrap();
     let row = election_forecasts(&session).remove(1);
     assert!(row.subject.starts_with('✓') && row.reason.ends_with("the stalled disk of node 3."), "{row:?}");
     assert!(session.demonstrate(row.demonstration.unwrap()).is_some());
-    session.perform_all(&[1, 2].map(|node| set_durations(node, syncing(1_000_000, SyncMode::Background)))).unwrap();
+    session.act_all(&[1, 2].map(|node| set_durations(node, syncing(1_000_000, SyncMode::Background)))).unwrap();
     let row = election_forecasts(&session).remove(1);
     assert!(row.reason.contains("at least 2004 ms") && row.reason.ends_with("syncs of nodes 2 and 3."), "{row:?}");
 }
@@ -47,7 +47,7 @@ fn an_experiment_varies_the_sync_time() {
     }
     assert_eq!(study(&session, Preset::SteadyWrites, 3_600_001).unwrap_err().path, "settings[0].sync_ms");
 
-    session.perform(set_durations(1, Durations::new(9_000, 50, 0, SyncMode::Background))).unwrap();
+    session.act(set_durations(1, Durations::new(9_000, 50, 0, SyncMode::Background))).unwrap();
     let run = study(&session, Preset::CurrentMoment, 3).unwrap().trial_run(0, 0).unwrap();
     let trial = Session::from_run(run).unwrap();
     let durations: Vec<_> = trial.sim().ids().map(|id| trial.sim().disk_settings(id).durations).collect();

@@ -196,7 +196,7 @@ fn pre_votes_and_a_fetch_to_oneself_are_named() {
             text.extend([
                 headline(&session),
                 narration(&session, false).brief.plain(&[]),
-                wording::plain(&session, &describe(&session, session.last_trace(), false)),
+                wording::plain(&session, &describe(&session, session.last_step(), false)),
             ]);
         }
         let (pre_vote, vote) = text.split_once("won the pre-vote").expect("a pre-vote is won");

@@ -63,5 +63,5 @@ impl Random {
 
 /// Runs a command now; false if the cluster refuses it.
 pub fn try_apply(sim: &mut Sim, command: Command) -> bool {
-    sim.apply(Placed::by_hand(sim.steps(), sim.now_us(), command)).is_ok()
+    sim.perform(Placed::manual(sim.steps(), sim.now_us(), command)).is_ok()
 }

@@ -1,7 +1,7 @@
 //! Drives a session with the JSON commands of scenario files. Nodes count from 1.
 
 use raftwerk::raft::{ReplicaId, Status};
-use raftwerk::scenario::{Run, action_from_wire, read_json};
+use raftwerk::scenario::{Run, command_from_wire, read_json};
 use raftwerk::session::Session;
 use raftwerk::sim::{Command, TraceEvent};
 use serde_json::{Value, json};
@@ -33,7 +33,7 @@ pub fn kraft(behaviour: u16, replicas: u8, mut settings: Value) -> Session {
 
 pub fn command(command: Value) -> Command {
     let wire = read_json("command", &command.to_string()).expect("the JSON of a command");
-    action_from_wire(&wire).expect("a valid command").as_command().expect("a basic command")
+    command_from_wire(&wire).expect("a valid command")
 }
 
 pub trait Script {

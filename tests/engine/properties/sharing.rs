@@ -38,7 +38,7 @@ fn use_randomly(session: &mut Session, random: &mut Random) -> bool {
     match random.below(24) {
         0..=3 => return session.act(command).is_ok(),
         4..=8 => return session.schedule(Plan { at_us, command: command.into() }).is_ok(),
-        9 => return session.perform_all(&[command, random.command(session.sim())]).is_ok(),
+        9 => return session.act_all(&[command, random.command(session.sim())]).is_ok(),
         10 => return session.undo(),
         11 => return session.redo(),
         12 => return session.switch(random.below(4)),

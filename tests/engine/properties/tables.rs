@@ -33,7 +33,7 @@ pub fn disturb(session: &mut Session, random: &mut Random) {
     let mut groups = Groups::default();
     ids.iter().for_each(|&id| groups.put(id, random.pick(&[0, 0, 1])));
     let append = Command::Append { replica: leader, key: 0, value: session.position(), count: 1 };
-    let _ = session.perform_all(&match random.below(8) {
+    let _ = session.act_all(&match random.below(8) {
         0 | 1 => vec![Command::Partition { groups }, append],
         2 => vec![
             append,

@@ -219,7 +219,7 @@ impl Runner {
     }
 
     fn narration(&self) -> String {
-        plain(&self.session, &describe(&self.session, self.session.last_trace(), false))
+        plain(&self.session, &describe(&self.session, self.session.last_step(), false))
     }
 
     fn why(&self, position: u64) -> String {

@@ -5,7 +5,7 @@ use crate::unsynced::{commit, elected, lost_write, wait};
 use raftwerk::raft::{Family, ReplicaId};
 use raftwerk::scenario::Run;
 use raftwerk::session::Session;
-use raftwerk::sim::{Action, Command, Durations, SyncMode};
+use raftwerk::sim::{Command, Durations, SyncMode};
 use serde_json::json;
 
 const LIST: &str = "tests/golden/extensions.txt";
@@ -30,7 +30,7 @@ fn with_started_reserve() -> Session {
 /// A run that ends during the work of a leader that has been given every duration.
 fn with_every_duration() -> Session {
     let mut session = elected(Family::KRaft, 0);
-    session.perform(set_durations(0, Durations::new(30_000, 7_000, 900_000, SyncMode::Background))).unwrap();
+    session.act(set_durations(0, Durations::new(30_000, 7_000, 900_000, SyncMode::Background))).unwrap();
     commit(&mut session, 2);
     session.act(Command::TakeSnapshot { replica: ReplicaId(0) }).unwrap();
     wait(&mut session, 800_000);
@@ -41,7 +41,7 @@ fn with_every_duration() -> Session {
 fn reseeded() -> Session {
     let mut session = elected(Family::Classic, 0);
     session.act(Command::Append { replica: ReplicaId(0), key: 0, value: 9, count: 1 }).unwrap();
-    session.perform(Action::Reseed { seed: 7 }).unwrap();
+    session.act(Command::Reseed { seed: 7 }).unwrap();
     wait(&mut session, 800_000);
     session
 }
@@ -51,7 +51,7 @@ fn with_failed_task() -> Session {
     let mut session = elected(Family::KRaft, 0);
     let (replica, _) = session.leader().unwrap();
     let (_, number, _) = session.sim().raft_client(replica).unwrap().queue()[0];
-    session.perform(Action::FailTask { replica, number: number.try_into().unwrap() }).unwrap();
+    session.act(Command::FailTask { replica, number: number.try_into().unwrap() }).unwrap();
     assert!(session.sim().fault(replica).is_some());
     session
 }

@@ -132,7 +132,7 @@ fn wanted() -> Vec<(String, Run)> {
     let is_follower = |&id: &ReplicaId| id != leader && repaired.sim().replica(id).is_some();
     let replica = repaired.sim().ids().find(is_follower).expect("a running follower");
     let wipe = [Command::Crash { replica, keep_unflushed: false }, Command::Restart { replica, is_wiped: true }];
-    repaired.perform_all(&wipe).expect("it is running");
+    repaired.act_all(&wipe).expect("it is running");
     repaired.seek(repaired.position() + 100);
     all.push(("wiped-and-repaired".into(), repaired.run()));
     let variants = raftwerk::raft::Variant::ALL.iter().map(|it| (it.name(), json!({ "variants": [it.name()] })));
@@ -164,7 +164,7 @@ fn wanted() -> Vec<(String, Run)> {
         edit(0, StateEdit::Leader),
         edit(0, StateEdit::Progress { follower: ReplicaId(2), next_index: 3, match_index: 1 }),
     ];
-    edited.perform_all(&setup).unwrap();
+    edited.act_all(&setup).unwrap();
     all.push(("edited-state".into(), played(edited.run()).run()));
     // Behaviour 4 has more state: a leader that tracks two disks of one node, and a sole voter's check-quorum deadline.
     for (name, kraft) in [

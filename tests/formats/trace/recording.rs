@@ -131,7 +131,7 @@ impl Recording {
     }
 
     fn apply(&mut self, command: Command) -> bool {
-        let is_applied = self.sim.apply(Placed::by_hand(self.sim.steps(), self.sim.now_us(), command)).is_ok();
+        let is_applied = self.sim.perform(Placed::manual(self.sim.steps(), self.sim.now_us(), command)).is_ok();
         if is_applied {
             self.note_step();
         }

@@ -15,7 +15,7 @@ use super::lifetime::factors;
 use super::replay::{Episode, Replay};
 use super::verdict::{CONTINUATIONS, Evidence, FactorSet, Trial};
 use crate::moves::{SeriesKind, series_at};
-use crate::sim::{Action, Command};
+use crate::sim::Command;
 use std::collections::BTreeMap;
 use std::ops::Range;
 
@@ -85,8 +85,7 @@ impl Builder<'_> {
     /// Whether an effect follows from the faults alone, whoever leads and whenever the messages arrive.
     fn is_independent_of_timing(&self, effect: Effect) -> bool {
         // These actions take several messages to complete, so their result depends on timing.
-        let is_gradual =
-            |action| matches!(action, Action::Command(Command::ChangeMembers { .. } | Command::Shutdown { .. }));
+        let is_gradual = |action| matches!(action, Command::ChangeMembers { .. } | Command::Shutdown { .. });
         effect == Effect::NoQuorum
             && !self.session.sim().has_lost_a_disk()
             && !self.session.actions().iter().any(|placed_action| is_gradual(placed_action.command))

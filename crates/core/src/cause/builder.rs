@@ -9,7 +9,7 @@ use super::factor::{Clue, FactorKind, node_of};
 use super::journal::{Change, Fact, Journal, interrupted_tasks, is_replication};
 use crate::raft::{ReplicaId, Traffic, Value, Verdict};
 use crate::session::Session;
-use crate::sim::{Action, Command, Input, NetworkMessage, Sim, StepTrace, TraceEvent, TraceEventKind, notes_of};
+use crate::sim::{Command, Input, NetworkMessage, Sim, TraceEvent, TraceEventKind, inputs_of, notes_of};
 use std::ops::Range;
 use std::rc::Rc;
 
@@ -38,28 +38,28 @@ pub(super) struct Builder<'a> {
 }
 
 /// The node of an event, unless it concerns the whole cluster.
-fn event_node(trace: StepTrace<'_>) -> Option<ReplicaId> {
-    match (trace.action(), trace.events.first()) {
-        (Some(action), _) => node_of(action),
-        (None, Some(first_event)) if let TraceEventKind::Command(command) = first_event.what => node_of(command.into()),
-        (None, first_event) => first_event.map(|event| event.replica),
+fn event_node(trace: &[TraceEvent]) -> Option<ReplicaId> {
+    let first_event = trace.first()?;
+    match first_event.what {
+        TraceEventKind::Command(command) => node_of(command),
+        _ => Some(first_event.replica),
     }
 }
 
 /// The input that stands for a step that has only one sentence: the one that sent `sent_hop`, or else, in order of
 /// preference, a failure, the user's action, a decision, and the step's trigger.
 #[must_use]
-pub fn main_input(trace: StepTrace<'_>, sent_hop: Option<Hop>) -> Input {
+pub fn main_input(trace: &[TraceEvent], sent_hop: Option<Hop>) -> Input {
     let is_command = |event: &TraceEvent| match event.what {
         TraceEventKind::Command(command) => !matches!(command, Command::RunNow { .. }),
         _ => false,
     };
-    let is_own_action = |input: &Input| input.trace().action().is_some() || input.events.iter().any(is_command);
+    let is_own_action = |input: &Input| input.events.iter().any(is_command);
     let rank = |input: &Input| {
         let is_sender = sent_hop.is_some_and(|hop| sends(&input.events, hop));
         (is_sender, has_failed(input), is_own_action(input), notes_of(&input.events).next().is_some(), input.is_trigger)
     };
-    trace.inputs().into_iter().max_by_key(rank).unwrap_or_default()
+    inputs_of(trace).into_iter().max_by_key(rank).unwrap_or_default()
 }
 
 fn sends(events: &[TraceEvent], hop: Hop) -> bool {
@@ -108,7 +108,7 @@ impl<'a> Builder<'a> {
     }
 
     /// The user's action at a step. `None` if that step was an ordinary event.
-    pub fn action_at(&self, step: u64) -> Option<Action> {
+    pub fn action_at(&self, step: u64) -> Option<Command> {
         let actions = self.session.actions();
         // An action stores the position before it, whereas `step` is the position after it.
         actions.binary_search_by_key(&step, |placed| placed.step + 1).ok().map(|index| actions[index].command)
@@ -195,7 +195,7 @@ impl<'a> Builder<'a> {
         let input = self.main_input(step, sent_hop);
         let is_new = self.links.iter().all(|link| link.step != step);
         let hop = self.journal.handled_message(step, input.source);
-        let node = hop.map(|hop| hop.to).or_else(|| event_node(input.trace()));
+        let node = hop.map(|hop| hop.to).or_else(|| event_node(&input.events));
         let is_routine =
             is_new && !has_failed(&input) && notes_of(&input.events).all(|note| note.role_change().is_none());
         // A link that the step already has may be about another of its inputs.

@@ -9,13 +9,13 @@ use super::chain::{Event, Link};
 use super::factor::{Factor, FactorKind, Part, node_of};
 use super::journal::Change;
 use super::obstacles::possible_causes;
-use crate::sim::{Action, Command, Placed};
+use crate::sim::{Command, Placed};
 
 /// The lasting faults of a run and its actions, up to the last event of a chain.
 #[derive(Clone, Debug)]
 pub(super) struct Endings {
     faults: Vec<Factor>,
-    actions: Vec<Placed<Action>>,
+    actions: Vec<Placed>,
 }
 
 /// Whether a link describes the action at its position.
@@ -106,7 +106,7 @@ impl Endings {
             let ended_parts: Vec<_> = active_parts.extract_if(.., |(_, part)| part.end_step == step).collect();
             for (&Factor { kind, .. }, part) in ended_parts {
                 // The sentence of a disk stall already says when it expires.
-                if kind == FactorKind::DiskStall && !matches!(action, Action::StallDisk { .. }) {
+                if kind == FactorKind::DiskStall && !matches!(action, Command::StallDisk { .. }) {
                     continue;
                 }
                 let all_links = || links.iter().chain(&added_links);

@@ -13,7 +13,7 @@ use super::obstacles::awaits_sync;
 use crate::explain::{entry_on, holders};
 use crate::milestone::{Milestone, ReadBasis};
 use crate::raft::{Payload, Replica, ReplicaId, ReplicaSet, Verdict};
-use crate::sim::{Action, Command, Sim, TraceEventKind};
+use crate::sim::{Command, Sim, TraceEventKind};
 
 /// How many followers a chain about a commit shows.
 const FOLLOWERS_SHOWN: usize = 2;
@@ -149,10 +149,10 @@ impl<'a> Builder<'a> {
     pub fn add_loss(&mut self, fact: &Fact, entry: EntryId, weight: u8) {
         let loss = match (self.action_at(fact.step), fact.message) {
             (_, Some(hop)) => Loss::Truncated(hop.from),
-            (Some(Action::Command(Command::Restart { is_wiped: true, .. })), _) => Loss::Wiped,
-            (Some(Action::RestartFromBackup { .. }), _) => Loss::Backup,
-            (Some(Action::RestartTruncated { .. }), _) => Loss::Damaged,
-            (Some(Action::Command(Command::Crash { .. } | Command::Restart { .. })), _) => Loss::Unsynced,
+            (Some(Command::Restart { is_wiped: true, .. }), _) => Loss::Wiped,
+            (Some(Command::RestartFromBackup { .. }), _) => Loss::Backup,
+            (Some(Command::RestartTruncated { .. }), _) => Loss::Damaged,
+            (Some(Command::Crash { .. } | Command::Restart { .. }), _) => Loss::Unsynced,
             (_, None) => return self.add_with_origins(fact.step, weight, 0),
         };
         if !matches!(loss, Loss::Truncated(_)) {

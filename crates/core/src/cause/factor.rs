@@ -7,7 +7,7 @@
 use crate::moves::is_forced_timeout;
 use crate::raft::{ReplicaId, ReplicaSet};
 use crate::scenario::Run;
-use crate::sim::{Action, Command, EventName, Groups, PPM};
+use crate::sim::{Command, EventName, Groups, PPM};
 use serde::Serialize;
 use std::ops::Range;
 
@@ -59,12 +59,10 @@ impl FactorKind {
     /// Whether an action changes the timing so little that it could at most decide a close race: a clock that is off by
     /// less than 10%, or a sync that takes less than 2% of a [high latency](high_latency_us). Clocks always matter with
     /// leases, which depend on their precision.
-    pub(super) fn is_negligible(self, run: &Run, action: Action) -> bool {
+    pub(super) fn is_negligible(self, run: &Run, action: Command) -> bool {
         match (self, action) {
-            (_, Action::Command(Command::SetClock { rate_ppm, .. })) => {
-                rate_ppm.abs_diff(PPM) < PPM / 10 && !run.protocol.has_leases()
-            }
-            (Self::SyncTime, Action::SetDurations { durations, .. }) => durations.sync_us < high_latency_us(run) / 50,
+            (_, Command::SetClock { rate_ppm, .. }) => rate_ppm.abs_diff(PPM) < PPM / 10 && !run.protocol.has_leases(),
+            (Self::SyncTime, Command::SetDurations { durations, .. }) => durations.sync_us < high_latency_us(run) / 50,
             _ => false,
         }
     }
@@ -79,7 +77,7 @@ impl FactorKind {
 /// One action of a factor. An initial setting is the equivalent action at position 0.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Part {
-    pub action: Action,
+    pub action: Command,
     /// The run's position (its number of steps) right after the action.
     pub step: u64,
     /// The first position at which it is no longer active. `u64::MAX` if it never ends.
@@ -96,8 +94,8 @@ impl Part {
 
     /// Whether it disturbs one of two nodes, or the link between them.
     pub(super) fn affects(&self, [first_node, second_node]: [ReplicaId; 2]) -> bool {
-        match (self.action.as_command(), self.network_link()) {
-            (Some(Command::Partition { groups }), _) => groups.are_apart(first_node, second_node),
+        match (self.action, self.network_link()) {
+            (Command::Partition { groups }, _) => groups.are_apart(first_node, second_node),
             (_, Some(link)) => link == (first_node, second_node) || link == (second_node, first_node),
             _ => node_of(self.action).is_none_or(|id| id == first_node || id == second_node),
         }
@@ -106,7 +104,7 @@ impl Part {
     /// The sender and the receiver, if the action concerns one network link.
     #[must_use]
     pub fn network_link(&self) -> Option<(ReplicaId, ReplicaId)> {
-        match self.action.as_command()? {
+        match self.action {
             Command::SetLink { link, .. } => link,
             Command::SetCut { from, to, .. }
             | Command::Drop { from, to, .. }
@@ -166,7 +164,7 @@ impl Factor {
     /// Whether it takes effect at random, which is true of message loss below 100%.
     pub(super) fn is_random(&self) -> bool {
         self.kind == FactorKind::MessageLoss
-            && matches!(self.parts[0].action, Action::Command(Command::SetLink { conditions, .. })
+            && matches!(self.parts[0].action, Command::SetLink { conditions, .. }
                 if conditions.loss_ppm < PPM)
     }
 
@@ -191,18 +189,16 @@ pub(super) struct Clue {
 }
 
 /// The node of an action, unless it concerns the whole cluster.
-pub(super) const fn node_of(action: Action) -> Option<ReplicaId> {
+pub(super) const fn node_of(action: Command) -> Option<ReplicaId> {
     use Command::{AddClient, Heal, NumberEntries, Partition, SetLink, SpaceTimers};
     match action {
-        Action::Reseed { .. }
-        | Action::Command(
-            Partition { .. }
-            | Heal
-            | SetLink { link: None, .. }
-            | SpaceTimers { .. }
-            | NumberEntries
-            | AddClient { .. },
-        ) => None,
+        Command::Reseed { .. }
+        | Partition { .. }
+        | Heal
+        | SetLink { link: None, .. }
+        | SpaceTimers { .. }
+        | NumberEntries
+        | AddClient { .. } => None,
         _ => Some(action.place()),
     }
 }
@@ -214,12 +210,12 @@ pub(super) fn high_latency_us(run: &Run) -> u32 {
 }
 
 /// The kinds of the factors that an action introduces. Empty for a harmless action, such as a write.
-pub(super) fn factor_kinds(run: &Run, action: Action) -> Vec<FactorKind> {
+pub(super) fn factor_kinds(run: &Run, action: Command) -> Vec<FactorKind> {
     let applicable_kinds = |candidates: &[(FactorKind, bool)]| {
         candidates.iter().filter_map(|&(kind, applies)| applies.then_some(kind)).collect()
     };
     vec![match action {
-        Action::SetDurations { durations, .. } => {
+        Command::SetDurations { durations, .. } => {
             let (has_sync_time, has_apply_time, has_snapshot_time) =
                 (durations.sync_us > 0, durations.apply_us > 0, durations.snapshot_us > 0);
             return applicable_kinds(&[
@@ -228,39 +224,36 @@ pub(super) fn factor_kinds(run: &Run, action: Action) -> Vec<FactorKind> {
                 (FactorKind::SnapshotTime, has_snapshot_time),
             ]);
         }
-        Action::StallDisk { duration_us: 1.., .. } => FactorKind::DiskStall,
-        Action::SetSyncInterval { interval_us: 1.., .. } => FactorKind::SyncInterval,
-        Action::RestartFromBackup { .. } | Action::RestartTruncated { .. } => FactorKind::DataLoss,
-        Action::FailTask { .. } => FactorKind::Crash,
-        Action::Command(command) => match command {
-            Command::SetLink { conditions, .. } => {
-                let is_slow = conditions.latency_max_us > high_latency_us(run);
-                return applicable_kinds(&[
-                    (FactorKind::MessageLoss, conditions.loss_ppm > 0),
-                    (FactorKind::Latency, is_slow),
-                ]);
-            }
-            Command::Crash { .. } => FactorKind::Crash,
-            Command::Shutdown { .. } => FactorKind::Shutdown,
-            Command::Pause { .. } => FactorKind::Pause,
-            Command::Partition { groups } if groups != Groups::default() => FactorKind::Partition,
-            Command::SetCut { is_cut: true, .. } => FactorKind::BlockedLinks,
-            Command::SetHeld { is_held: true, .. } => FactorKind::HeldMessage,
-            Command::SetClock { rate_ppm, .. } if rate_ppm != PPM => FactorKind::Clock,
-            Command::Restart { is_wiped: true, .. } => FactorKind::DataLoss,
-            Command::Drop { .. } => FactorKind::DroppedMessages,
-            Command::Delay { .. } => FactorKind::DelayedMessage,
-            Command::Cancel { .. } => FactorKind::CancelledTask,
-            _ if is_forced_timeout(action) => FactorKind::ForcedTimeout,
-            Command::RunNow { event: EventName::Timer { .. } }
-            | Command::PushBack { event: EventName::Timer { .. }, .. }
-            | Command::SetTimeout { .. }
-            | Command::SpaceTimers { .. } => FactorKind::ChangedTimer,
-            Command::Transfer { .. } => FactorKind::Transfer,
-            Command::Resign { .. } => FactorKind::Resignation,
-            Command::ChangeMembers { .. } => FactorKind::MembershipChange,
-            _ => return Vec::new(),
-        },
+        Command::StallDisk { duration_us: 1.., .. } => FactorKind::DiskStall,
+        Command::SetSyncInterval { interval_us: 1.., .. } => FactorKind::SyncInterval,
+        Command::RestartFromBackup { .. } | Command::RestartTruncated { .. } => FactorKind::DataLoss,
+        Command::FailTask { .. } => FactorKind::Crash,
+        Command::SetLink { conditions, .. } => {
+            let is_slow = conditions.latency_max_us > high_latency_us(run);
+            return applicable_kinds(&[
+                (FactorKind::MessageLoss, conditions.loss_ppm > 0),
+                (FactorKind::Latency, is_slow),
+            ]);
+        }
+        Command::Crash { .. } => FactorKind::Crash,
+        Command::Shutdown { .. } => FactorKind::Shutdown,
+        Command::Pause { .. } => FactorKind::Pause,
+        Command::Partition { groups } if groups != Groups::default() => FactorKind::Partition,
+        Command::SetCut { is_cut: true, .. } => FactorKind::BlockedLinks,
+        Command::SetHeld { is_held: true, .. } => FactorKind::HeldMessage,
+        Command::SetClock { rate_ppm, .. } if rate_ppm != PPM => FactorKind::Clock,
+        Command::Restart { is_wiped: true, .. } => FactorKind::DataLoss,
+        Command::Drop { .. } => FactorKind::DroppedMessages,
+        Command::Delay { .. } => FactorKind::DelayedMessage,
+        Command::Cancel { .. } => FactorKind::CancelledTask,
+        _ if is_forced_timeout(action) => FactorKind::ForcedTimeout,
+        Command::RunNow { event: EventName::Timer { .. } }
+        | Command::PushBack { event: EventName::Timer { .. }, .. }
+        | Command::SetTimeout { .. }
+        | Command::SpaceTimers { .. } => FactorKind::ChangedTimer,
+        Command::Transfer { .. } => FactorKind::Transfer,
+        Command::Resign { .. } => FactorKind::Resignation,
+        Command::ChangeMembers { .. } => FactorKind::MembershipChange,
         _ => return Vec::new(),
     }]
 }

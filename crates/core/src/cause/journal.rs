@@ -15,7 +15,10 @@ use crate::raft::{
     ReplicaSet, RoleKind, StateMachineRequest, TimerKind, Traffic, Verdict,
 };
 use crate::session::Session;
-use crate::sim::{Command, EventName, ExtendedNote, HandledInput, InputSource, Sim, TraceEventKind, client_number};
+use crate::sim::{
+    Command, DiskNote, EventName, HandledInput, InputSource, Sim, TraceEventKind, client_number, disk_notes_of,
+    inputs_of,
+};
 use std::collections::BTreeMap;
 use std::ops::Range;
 use std::rc::Rc;
@@ -222,22 +225,21 @@ impl Recorder {
 
     /// Records the step that `sim` has just taken. The first call only establishes the initial state.
     fn record_step(&mut self, session: &Session, sim: &Sim) {
-        let (step, trace) = (sim.steps(), sim.last_trace());
-        let is_action = trace.action().is_some()
-            || trace.events.iter().any(|event| matches!(event.what, TraceEventKind::Command(_)));
+        let (step, trace) = (sim.steps(), sim.last_step());
+        let is_action = trace.iter().any(|event| matches!(event.what, TraceEventKind::Command(_)));
         let is_first = self.nodes.is_empty();
         self.nodes.resize(sim.replicas().into(), NodeState::default());
         self.journal.times_us.push(sim.now_us());
         // A restart from a backup or with a truncated log can be impossible. That counts as a refusal too.
-        let stays_down = |(_, note)| matches!(note, ExtendedNote::NoBackup | ExtendedNote::EntryNotInLog { .. });
+        let stays_down = |(_, note)| matches!(note, DiskNote::NoBackup | DiskNote::EntryNotInLog { .. });
         if is_action
-            && (matches!(trace.events.last().map(|event| event.what), Some(TraceEventKind::Refused(_)))
-                || trace.notes().any(stays_down))
+            && (matches!(trace.last().map(|event| event.what), Some(TraceEventKind::Refused(_)))
+                || disk_notes_of(trace).any(stays_down))
         {
             self.journal.refused_steps.push(step);
         }
         self.step = step;
-        let (inputs, interrupted_tasks) = (trace.inputs(), interrupted_tasks(session, step));
+        let (inputs, interrupted_tasks) = (inputs_of(trace), interrupted_tasks(session, step));
         if is_first || inputs.len() == 1 && interrupted_tasks == 0 {
             self.record_input(sim, inputs[0].source, is_first || is_action);
         } else {
@@ -263,20 +265,20 @@ impl Recorder {
 
     /// Records one input of a step. `sim` is the cluster after it, with a trace of only that input.
     fn record_input(&mut self, sim: &Sim, source: InputSource, may_affect_any_node: bool) {
-        let trace = sim.last_trace();
-        let first_task = trace.events.iter().position(|event| matches!(event.what, TraceEventKind::Task { .. }));
+        let trace = sim.last_step();
+        let first_task = trace.iter().position(|event| matches!(event.what, TraceEventKind::Task { .. }));
         self.message = None;
-        for (index, event) in trace.events.iter().enumerate() {
+        for (index, event) in trace.iter().enumerate() {
             if first_task == Some(index) {
                 self.take_message(event.replica, source);
             }
             self.record_event(sim, event.replica, event.what);
         }
-        for id in sim.ids().filter(|&id| may_affect_any_node || trace.involves(id)) {
+        for id in sim.ids().filter(|&id| may_affect_any_node || trace.iter().any(|event| event.replica == id)) {
             self.record_state_changes(sim, id);
         }
         // An answer follows the commit that allows it.
-        for event in trace.events {
+        for event in trace {
             if let TraceEventKind::Note(note) = event.what
                 && let Some(ClientResponse::Done { offset, value }) = note.answer()
             {

@@ -9,13 +9,14 @@ use crate::moves::{Series, series_of};
 use crate::raft::ReplicaId;
 use crate::scenario::Run;
 use crate::session::Session;
-use crate::sim::{Action, Command};
+use crate::sim::Command;
+use std::mem::discriminant;
 use std::ops::Range;
 
 /// An action, or an initial setting, which has no time.
 #[derive(Clone, Copy)]
 struct TimedAction {
-    action: Action,
+    action: Command,
     step: u64,
     at_us: Option<u64>,
 }
@@ -23,62 +24,61 @@ struct TimedAction {
 impl TimedAction {
     /// When it ends by itself. Only a disk stall does.
     fn expiry_us(self) -> Option<u64> {
-        let Action::StallDisk { duration_us, .. } = self.action else { return None };
+        let Command::StallDisk { duration_us, .. } = self.action else { return None };
         Some(self.at_us? + u64::from(duration_us))
     }
 }
 
 /// Whether a later action ends or replaces a lasting one.
-fn is_ended_by(fault: Action, later_action: Action) -> bool {
-    use Command::{Crash, Heal, Partition, Pause, Restart, Resume, SetClock, SetCut, SetHeld, SetLink, Shutdown};
+fn is_ended_by(fault: Command, later_action: Command) -> bool {
+    use Command::{
+        Crash, Heal, Partition, Pause, Restart, RestartFromBackup, RestartTruncated, Resume, SetClock, SetCut, SetHeld,
+        SetLink, Shutdown,
+    };
     let is_same_node = fault.place() == later_action.place();
     // A failed task leaves its node down, like a crash.
     let fault = match fault {
-        Action::FailTask { replica, .. } => Crash { replica, keep_unflushed: false }.into(),
+        Command::FailTask { replica, .. } => Crash { replica, keep_unflushed: false }.into(),
         other => other,
     };
-    match (fault.as_command(), later_action.as_command()) {
-        // The faults that are not commands are disk settings and stalls. The next one of its kind replaces each.
-        (None, _) => is_same_node && std::mem::discriminant(&fault) == std::mem::discriminant(&later_action),
-        (Some(Crash { .. } | Shutdown { .. }), None) => {
-            is_same_node && matches!(later_action, Action::RestartFromBackup { .. } | Action::RestartTruncated { .. })
-        }
-        (Some(Crash { .. } | Shutdown { .. }), Some(Restart { .. }))
-        | (Some(Pause { .. }), Some(Resume { .. } | Crash { .. }))
-        | (Some(SetClock { .. }), Some(SetClock { .. })) => is_same_node,
-        (Some(Partition { .. }), Some(Partition { .. } | Heal)) | (Some(SetCut { .. }), Some(Heal)) => true,
+    match (fault, later_action) {
+        (Crash { .. } | Shutdown { .. }, Restart { .. } | RestartFromBackup { .. } | RestartTruncated { .. })
+        | (Pause { .. }, Resume { .. } | Crash { .. })
+        | (SetClock { .. }, SetClock { .. }) => is_same_node,
+        // A disk setting or a stall is replaced by the next one of its kind.
+        _ if fault.concerns_disk() => is_same_node && discriminant(&fault) == discriminant(&later_action),
+        (Partition { .. }, Partition { .. } | Heal) | (SetCut { .. }, Heal) => true,
         // `link: None` sets all links.
-        (Some(SetLink { link, .. }), Some(SetLink { link: other, .. })) => other.is_none() || other == link,
-        (Some(SetCut { to, .. }), Some(SetCut { to: later_to, .. })) => is_same_node && to == later_to,
-        (Some(SetHeld { from, to, number, is_copy, .. }), later_action) => {
-            later_action == Some(SetHeld { from, to, number, is_copy, is_held: false })
+        (SetLink { link, .. }, SetLink { link: other, .. }) => other.is_none() || other == link,
+        (SetCut { to, .. }, SetCut { to: later_to, .. }) => is_same_node && to == later_to,
+        (SetHeld { from, to, number, is_copy, .. }, _) => {
+            later_action == SetHeld { from, to, number, is_copy, is_held: false }
         }
         _ => false,
     }
 }
 
 /// An action with its node or link blanked out, so that the same setting for different targets compares equal.
-fn without_target(mut action: Action) -> Action {
+fn without_target(mut action: Command) -> Command {
     match &mut action {
-        Action::SetDurations { replica, .. } | Action::SetSyncInterval { replica, .. } => *replica = ReplicaId(0),
-        Action::Command(Command::SetLink { link, .. }) => *link = None,
-        Action::Command(Command::SetCut { from, to, .. }) => (*from, *to) = (ReplicaId(0), ReplicaId(0)),
+        Command::SetDurations { replica, .. } | Command::SetSyncInterval { replica, .. } => *replica = ReplicaId(0),
+        Command::SetLink { link, .. } => *link = None,
+        Command::SetCut { from, to, .. } => (*from, *to) = (ReplicaId(0), ReplicaId(0)),
         _ => {}
     }
     action
 }
 
 /// Whether two actions give one setting the same value.
-fn sets_same_value(kind: FactorKind, first_action: Action, second_action: Action) -> bool {
+fn sets_same_value(kind: FactorKind, first_action: Command, second_action: Command) -> bool {
     use Command::SetLink;
     match (first_action, second_action) {
-        (Action::Command(SetLink { conditions: first, .. }), Action::Command(SetLink { conditions: second, .. })) => {
-            match kind {
-                FactorKind::MessageLoss => first.loss_ppm == second.loss_ppm,
-                _ => (first.latency_min_us, first.latency_max_us) == (second.latency_min_us, second.latency_max_us),
-            }
-        }
-        (Action::SetDurations { durations: first, .. }, Action::SetDurations { durations: second, .. }) => match kind {
+        (SetLink { conditions: first, .. }, SetLink { conditions: second, .. }) => match kind {
+            FactorKind::MessageLoss => first.loss_ppm == second.loss_ppm,
+            _ => (first.latency_min_us, first.latency_max_us) == (second.latency_min_us, second.latency_max_us),
+        },
+        (Command::SetDurations { durations: first, .. }, Command::SetDurations { durations: second, .. }) => match kind
+        {
             FactorKind::SyncTime => (first.sync_us, first.sync_mode) == (second.sync_us, second.sync_mode),
             FactorKind::ApplyTime => first.apply_us == second.apply_us,
             _ => first.snapshot_us == second.snapshot_us,
@@ -91,10 +91,10 @@ fn sets_same_value(kind: FactorKind, first_action: Action, second_action: Action
 }
 
 /// The indexes of the actions whose values an action overwrites, the latest first.
-fn overwritten_indexes(earlier_actions: &[TimedAction], action: Action) -> Vec<usize> {
+fn overwritten_indexes(earlier_actions: &[TimedAction], action: Command) -> Vec<usize> {
     let mut indexes: Vec<usize> = Vec::new();
     // Only a setting for all links can overwrite several actions.
-    let is_for_all_links = matches!(action, Action::Command(Command::SetLink { link: None, .. }));
+    let is_for_all_links = matches!(action, Command::SetLink { link: None, .. });
     for (index, earlier_action) in earlier_actions.iter().enumerate().rev() {
         // The arguments are reversed on purpose: this earlier action set everything that `action` sets, so nothing
         // before it is left to overwrite.
@@ -164,8 +164,8 @@ fn timed_actions(session: &Session, refused_steps: &[u64]) -> Vec<TimedAction> {
     let (run, disk) = (session.base(), session.base().extensions.disk);
     let disk_settings = session.sim().ids().flat_map(|replica| {
         [
-            Action::SetDurations { replica, durations: disk.durations },
-            Action::SetSyncInterval { replica, interval_us: disk.sync_interval_us },
+            Command::SetDurations { replica, durations: disk.durations },
+            Command::SetSyncInterval { replica, interval_us: disk.sync_interval_us },
         ]
     });
     let settings = disk_settings.chain([Command::SetLink { link: None, conditions: run.links }.into()]);

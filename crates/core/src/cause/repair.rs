@@ -6,7 +6,7 @@
 use super::factor::{FactorKind, high_latency_us};
 use crate::scenario::Run;
 use crate::session::Session;
-use crate::sim::{Action, Command, Groups, LinkConditions, PPM, client_id};
+use crate::sim::{Command, Groups, LinkConditions, PPM, client_id};
 
 /// A link's conditions without its message loss or without its high latency, depending on `kind`.
 fn healthy_conditions(run: &Run, kind: FactorKind, conditions: LinkConditions) -> LinkConditions {
@@ -24,35 +24,33 @@ fn healthy_conditions(run: &Run, kind: FactorKind, conditions: LinkConditions) -
 
 /// The action to perform instead of `action` when its factor of this kind is omitted, or `None` to skip it. Skipping is
 /// not always enough: the action may have replaced an earlier fault of its kind, which must still end.
-pub(super) fn harmless_replacement(session: &Session, kind: FactorKind, mut action: Action) -> Option<Action> {
+pub(super) fn harmless_replacement(session: &Session, kind: FactorKind, mut action: Command) -> Option<Command> {
     // An action's `place` is the node or client that it affects.
     let (sim, target_id) = (session.sim(), action.place());
     match (&mut action, kind) {
         (_, FactorKind::DataLoss) => return Some(Command::Restart { replica: target_id, is_wiped: false }.into()),
-        (Action::SetDurations { durations, .. }, FactorKind::SyncTime) => durations.sync_us = 0,
-        (Action::SetDurations { durations, .. }, FactorKind::ApplyTime) => durations.apply_us = 0,
-        (Action::SetDurations { durations, .. }, _) => durations.snapshot_us = 0,
-        (Action::Command(Command::SetLink { conditions, .. }), _) => {
+        (Command::SetDurations { durations, .. }, FactorKind::SyncTime) => durations.sync_us = 0,
+        (Command::SetDurations { durations, .. }, FactorKind::ApplyTime) => durations.apply_us = 0,
+        (Command::SetDurations { durations, .. }, _) => durations.snapshot_us = 0,
+        (Command::SetLink { conditions, .. }, _) => {
             *conditions = healthy_conditions(session.base(), kind, *conditions);
         }
         // Such an id belongs to a client, which has links but no disk or clock.
         _ if target_id.0 >= sim.replicas() && kind != FactorKind::BlockedLinks => return None,
         // In the remaining cases, an earlier fault of the same kind is active, and the action now ends it.
-        (Action::StallDisk { duration_us, .. }, _)
+        (Command::StallDisk { duration_us, .. }, _)
             if sim.stalled_until_us(target_id, session.playhead_us()).is_some() =>
         {
             *duration_us = 0;
         }
-        (Action::SetSyncInterval { interval_us, .. }, _) if sim.sync_interval_us(target_id) > 0 => *interval_us = 0,
-        (Action::Command(Command::SetClock { rate_ppm, .. }), _) if sim.clock(target_id).rate_ppm != PPM => {
+        (Command::SetSyncInterval { interval_us, .. }, _) if sim.sync_interval_us(target_id) > 0 => *interval_us = 0,
+        (Command::SetClock { rate_ppm, .. }, _) if sim.clock(target_id).rate_ppm != PPM => {
             *rate_ppm = PPM;
         }
-        (Action::Command(Command::Partition { groups }), _) if *sim.groups() != Groups::default() => {
+        (Command::Partition { groups }, _) if *sim.groups() != Groups::default() => {
             *groups = Groups::default();
         }
-        (Action::Command(Command::SetCut { to, is_cut, .. }), _)
-            if sim.has_link(target_id, *to) && sim.is_cut(target_id, *to) =>
-        {
+        (Command::SetCut { to, is_cut, .. }, _) if sim.has_link(target_id, *to) && sim.is_cut(target_id, *to) => {
             *is_cut = false;
         }
         _ => return None,
@@ -61,7 +59,7 @@ pub(super) fn harmless_replacement(session: &Session, kind: FactorKind, mut acti
 }
 
 /// Ends the loss or the latency that was set for all links, except where a link has another value by now.
-fn end_on_all_links(session: &Session, kind: FactorKind, faulty_conditions: LinkConditions) -> Vec<Action> {
+fn end_on_all_links(session: &Session, kind: FactorKind, faulty_conditions: LinkConditions) -> Vec<Command> {
     let sim = session.sim();
     let severity = |conditions: LinkConditions| {
         if kind == FactorKind::MessageLoss { conditions.loss_ppm } else { conditions.latency_max_us }
@@ -96,24 +94,24 @@ fn end_on_all_links(session: &Session, kind: FactorKind, faulty_conditions: Link
 }
 
 /// The actions that end a factor that an earlier action has introduced.
-pub(super) fn ending_actions(session: &Session, kind: FactorKind, mut action: Action) -> Vec<Action> {
+pub(super) fn ending_actions(session: &Session, kind: FactorKind, mut action: Command) -> Vec<Command> {
     let (sim, replica) = (session.sim(), action.place());
     match &mut action {
-        Action::Command(Command::Crash { .. } | Command::Shutdown { .. }) | Action::FailTask { .. } => {
+        Command::Crash { .. } | Command::Shutdown { .. } | Command::FailTask { .. } => {
             return vec![Command::Restart { replica, is_wiped: false }.into()];
         }
-        Action::Command(Command::Pause { .. }) => return vec![Command::Resume { replica }.into()],
-        Action::Command(Command::SetHeld { is_held, .. }) => {
+        Command::Pause { .. } => return vec![Command::Resume { replica }.into()],
+        Command::SetHeld { is_held, .. } => {
             *is_held = false;
             return vec![action];
         }
-        Action::Command(Command::SetLink { link: None, conditions }) => {
+        Command::SetLink { link: None, conditions } => {
             return end_on_all_links(session, kind, *conditions);
         }
         // One action can set both loss and latency. Start from the current values, in case the other of the two has
         // been ended already.
-        Action::Command(Command::SetLink { link: Some((from, to)), conditions }) => *conditions = sim.link(*from, *to),
-        Action::SetDurations { durations, .. } if replica.0 < sim.replicas() => {
+        Command::SetLink { link: Some((from, to)), conditions } => *conditions = sim.link(*from, *to),
+        Command::SetDurations { durations, .. } if replica.0 < sim.replicas() => {
             *durations = sim.disk_settings(replica).durations;
         }
         _ => {}

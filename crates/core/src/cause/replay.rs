@@ -13,7 +13,7 @@ use crate::explain::stall::{Past, has_symptom, without_quorum};
 use crate::moves::{FailedMove, Hindrance, Move, Repetition, moves_between};
 use crate::raft::{ClientResponse, Log, Payload, RoleKind};
 use crate::session::Session;
-use crate::sim::{Action, Command, CommandError, MarkKind, SubmittedRead};
+use crate::sim::{Command, CommandError, MarkKind, SubmittedRead};
 use std::sync::Arc;
 
 /// A replay continues for this many of the longest timeouts after the effect, so that a mere delay changes nothing.
@@ -69,7 +69,7 @@ impl Episode {
     /// The entry that the effect is about, if a move has written it.
     fn entry_written_by(&self, made: &Move) -> Option<EntryId> {
         let (Effect::Wait { entry } | Effect::Loss { entry }) = self.effect else { return None };
-        let Command::Append { key, value, count, .. } = made.actions[0].command.as_command()? else { return None };
+        let Command::Append { key, value, count, .. } = made.actions[0].command else { return None };
         let mut payloads = (0..count).map(|index| Payload::Set { key, value: value.wrapping_add(index.into()) });
         payloads.any(|payload| payload == entry.payload).then_some(entry)
     }
@@ -147,13 +147,13 @@ impl Replay {
     pub fn new(episode: &Episode, omitted_factors: Vec<Factor>, seed_variant: u32) -> Self {
         let (mut session, start_position) = (episode.start_session.clone(), episode.start_session.position());
         if seed_variant > 0 {
-            let _ = session.perform_without_undo(Action::Reseed { seed: u32::MAX - seed_variant });
+            let _ = session.act_without_undo(Command::Reseed { seed: u32::MAX - seed_variant });
         }
         for factor in &omitted_factors {
             for part in factor.parts.iter().filter(|part| part.is_active_during(&(start_position..start_position))) {
                 repair::ending_actions(&session, factor.kind, part.action)
                     .into_iter()
-                    .for_each(|action| _ = session.perform_without_undo(action));
+                    .for_each(|action| _ = session.act_without_undo(action));
             }
         }
         Self {

@@ -9,7 +9,7 @@ use crate::explain::{is_running, reach};
 use crate::milestone::uncommitted_entries;
 use crate::raft::{ReplicaId, ReplicaSet, Voters};
 use crate::requests::{OpenRequest, Request, Wait, committers, reached_voters, reaches_majority};
-use crate::sim::{Action, Command, Placed};
+use crate::sim::{Command, Placed};
 
 impl Builder<'_> {
     /// Adds what keeps `node` from hearing from `peers`, since `start_step`.
@@ -95,8 +95,8 @@ impl Builder<'_> {
     /// Suspects the last membership change, if the voters before it would still have a majority.
     pub fn suspect_membership_change(&mut self) {
         let (session, sim) = (self.session, self.session.sim());
-        let is_accepted_change = |action: &&Placed<Action>| {
-            matches!(action.command, Action::Command(Command::ChangeMembers { .. }))
+        let is_accepted_change = |action: &&Placed| {
+            matches!(action.command, Command::ChangeMembers { .. })
                 && !self.journal.refused_steps.contains(&(action.step + 1))
         };
         let Some(change) = session.actions().iter().rfind(is_accepted_change) else { return };

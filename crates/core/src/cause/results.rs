@@ -11,7 +11,7 @@ use crate::milestone::{LogEntry, Milestone, Retry};
 use crate::raft::{Payload, ReplicaId};
 use crate::requests::reaches_majority;
 use crate::session::Session;
-use crate::sim::{Action, ClientNote, Command, TraceEventKind, client_id};
+use crate::sim::{ClientNote, Command, TraceEventKind, client_id};
 
 /// How many events before a retry are searched for its reason.
 const RETRY_EVENTS_MAX: u64 = 5_000;
@@ -72,7 +72,7 @@ impl Builder<'_> {
     fn explain_retry(&mut self, retry: Retry, step: u64) -> Option<()> {
         let (client, mut attempt, mut doubtful_attempt) = (client_id(retry.client), None, None);
         self.session.visit_traces(step.saturating_sub(RETRY_EVENTS_MAX), step, &mut |position, trace| {
-            for event in trace.events {
+            for event in trace {
                 let TraceEventKind::Call(note) = event.what else { continue };
                 let ends_in_doubt = match note {
                     ClientNote::Asked { number, to, .. } if (event.replica, number) == (client, retry.number) => {
@@ -172,7 +172,7 @@ impl Builder<'_> {
         let append = self.add_append(entry, ESSENTIAL)?;
         let request = self.session.actions().iter().rfind(|action| {
             action.step < append.step
-                && matches!(action.command, Action::Command(Command::ChangeMembers { .. }))
+                && matches!(action.command, Command::ChangeMembers { .. })
                 && !self.journal.refused_steps.contains(&(action.step + 1))
         })?;
         self.add_request(&[FactorKind::MembershipChange], request.step + 1);

@@ -88,8 +88,8 @@ impl<'a> Builder<'a> {
             self.journal.last_fact(step, &|fact| fact.node == node && matches!(fact.change, Change::Stopped));
         if let Some((stop_fact, failure)) = stop_fact.zip(self.sim_after(step).fault(node)) {
             self.add_with_origins(stop_fact.step, ESSENTIAL, 0);
-            // A full executor has nothing to do with the node's data.
-            if failure.fault != crate::raft::Fault::ExecutorFull {
+            // A task that the user made fail has nothing to do with the node's data.
+            if failure.fault != crate::raft::Fault::TaskFailed {
                 self.suspect_last_action(&[FactorKind::DataLoss], Some(node), stop_fact.step);
             }
         }

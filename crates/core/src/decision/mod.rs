@@ -22,7 +22,7 @@ pub use standard::Departure;
 use crate::raft::checks::{Check, record};
 use crate::raft::{ChangeError, ReplicaId, RequestError};
 use crate::session::Session;
-use crate::sim::{HandledInput, InputSource, Sim, TraceEvent, TraceEventKind};
+use crate::sim::{HandledInput, InputSource, Sim, TraceEvent, TraceEventKind, inputs_of};
 use event::{Event, Finding};
 
 /// The leader that has rejected a membership change in the last event, because an earlier one is unfinished. That is
@@ -75,7 +75,7 @@ impl Decision {
     /// else the last.
     pub fn step(session: &mut Session) -> (bool, Option<Self>) {
         let (has_stepped, checks) = record(|| session.step());
-        let decision = match &session.last_trace().inputs()[..] {
+        let decision = match &inputs_of(session.last_step())[..] {
             [input] => Self::of(session.sim(), input.source, checks),
             _ => Replay::past(session, session.begun())
                 .and_then(|replay| replay.inputs.iter().filter_map(Self::about).max_by_key(Self::is_notable)),

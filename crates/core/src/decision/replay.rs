@@ -3,7 +3,7 @@
 
 use crate::raft::checks::Check;
 use crate::session::Session;
-use crate::sim::{Action, Command, EventName, HandledInput, Placed, Sim};
+use crate::sim::{Command, EventName, HandledInput, Placed, Sim};
 use std::cell::Cell;
 
 /// How to run an event from the state before it. An event consists of tasks on a node's executor, and the user can stop
@@ -11,7 +11,7 @@ use std::cell::Cell;
 #[derive(Clone, Copy, Debug)]
 pub(super) enum Event {
     /// Performs a user's action. [`Placed`] adds its moment in the run: the step, and the number of tasks into it.
-    Action(Placed<Action>),
+    Action(Placed),
     /// Runs only this many tasks of the next event.
     Tasks(u32),
     /// Runs the whole next event.
@@ -73,7 +73,7 @@ impl Replay {
     /// What a pending event would do now. `None` if it cannot run.
     pub fn of_pending_event(session: &Session, event: EventName) -> Option<Self> {
         let before = session.sim().clone();
-        let command = Placed::by_hand(before.steps(), session.playhead_us(), Command::RunNow { event });
+        let command = Placed::manual(before.steps(), session.playhead_us(), Command::RunNow { event });
         let action = Placed { tasks: before.tasks_into(), ..command };
         Self::of(before, Event::Action(action.into()))
     }
@@ -108,7 +108,7 @@ impl Replay {
     }
 
     /// The user's action, if the event is one.
-    pub const fn action(&self) -> Option<Action> {
+    pub const fn action(&self) -> Option<Command> {
         if let Event::Action(action) = self.event { Some(action.command) } else { None }
     }
 }

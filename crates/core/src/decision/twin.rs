@@ -10,7 +10,7 @@
 use super::replay::Event;
 use crate::raft::{Log, Replica, ReplicaId, RoleKind, Status};
 use crate::session::{Session, Twin, TwinKey};
-use crate::sim::{Command, MarkKind, NodeState, Sim, TraceEvent, TraceEventKind};
+use crate::sim::{MarkKind, NodeState, Sim};
 use std::collections::BTreeSet;
 use std::ops::Range;
 
@@ -32,13 +32,6 @@ pub(super) fn log_end(sim: &Sim, node: ReplicaId) -> Option<(u64, u32)> {
 
 pub(super) fn role_and_term(sim: &Sim, node: ReplicaId) -> Option<(RoleKind, u32)> {
     sim.replica(node).map(Replica::status).map(|status| (status.role, status.epoch))
-}
-
-fn involves(event: &TraceEvent, node: ReplicaId) -> bool {
-    match event.what {
-        TraceEventKind::Command(Command::Crash { replica, .. }) => replica == node,
-        _ => event.replica == node,
-    }
 }
 
 /// Whether the twin has all of the node's entries, and perhaps more.
@@ -63,8 +56,7 @@ fn follow(session: &Session, key: TwinKey, positions: Range<u64>, mut state: Opt
     let node = key.node;
     let mut node_steps = BTreeSet::new();
     session.visit_traces(positions.start + 1, positions.end, &mut |step, trace| {
-        let is_acted_on = trace.action().is_some_and(|action| action.place() == node);
-        node_steps.extend((is_acted_on || trace.events.iter().any(|event| involves(event, node))).then_some(step));
+        node_steps.extend(trace.iter().any(|event| event.replica == node).then_some(step));
     });
     let mut standard_sim: Option<Sim> = None;
     // Before each of the node's events, the twin takes its place in a copy of the cluster and handles that event. The

@@ -9,7 +9,7 @@ use crate::raft::{Family, ReplicaId, ReplicaSet, RoleKind};
 use crate::scenario::{Code, InputError, Run};
 use crate::session::Session;
 use crate::setup::{Column, Table, evaluate};
-use crate::sim::{Action, Command, EventName, Placed, Stream, scale};
+use crate::sim::{Command, EventName, Placed, Stream, scale};
 
 /// The captured state that all trials start from.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -18,7 +18,7 @@ pub(super) struct Moment {
     table: Table,
     /// The actions that restore what a table does not hold: the [extensions](crate::sim::Extensions), such as disk
     /// speeds.
-    extension_changes: Vec<Action>,
+    extension_changes: Vec<Command>,
     /// If messages are kept: the run up to the moment, and the nodes that get new timers.
     original: Option<(Run, ReplicaSet)>,
 }
@@ -26,17 +26,14 @@ pub(super) struct Moment {
 /// The nodes whose running election timers the user has set or moved.
 fn nodes_with_fixed_timers(session: &Session) -> ReplicaSet {
     let has_fixed_timer = |&id: &ReplicaId| {
-        let last_timer_action =
-            session.actions().iter().rfind(|placed_action| match placed_action.command.as_command() {
-                Some(
-                    Command::SetTimeout { replica, .. }
-                    | Command::PushBack { event: EventName::Timer { replica, .. }, .. },
-                ) => replica == id,
-                command => matches!(command, Some(Command::SpaceTimers { .. })),
-            });
+        let last_timer_action = session.actions().iter().rfind(|placed_action| match placed_action.command {
+            Command::SetTimeout { replica, .. } | Command::PushBack { event: EventName::Timer { replica, .. }, .. } => {
+                replica == id
+            }
+            command => matches!(command, Command::SpaceTimers { .. }),
+        });
         // A run that was built from a table edits the roles right after setting the timers, so look after those edits.
-        let is_edit =
-            |placed_action: &&Placed<Action>| matches!(placed_action.command.as_command(), Some(Command::Edit { .. }));
+        let is_edit = |placed_action: &&Placed| matches!(placed_action.command, Command::Edit { .. });
         let Some(&Placed { step, at_us, .. }) = last_timer_action else { return false };
         let last_edit = session.actions().iter().filter(is_edit).rfind(|placed_action| placed_action.at_us == at_us);
         let set_at_step = last_edit.map_or(step, |edit| edit.step.max(step));
@@ -78,9 +75,9 @@ impl Moment {
     /// The run from which one trial starts: the captured state, with the settings and the seed of `trial_run`.
     pub fn trial_start(&self, trial_run: &Run, setting: &Setting) -> Result<Run, InputError> {
         let extension_changes = self.extension_changes.iter().map(|&action| match action {
-            Action::SetDurations { replica, mut durations } if setting.sync_ms.is_some() => {
+            Command::SetDurations { replica, mut durations } if setting.sync_ms.is_some() => {
                 durations.sync_us = trial_run.extensions.disk.durations.sync_us;
-                Action::SetDurations { replica, durations }
+                Command::SetDurations { replica, durations }
             }
             action => action,
         });
@@ -120,9 +117,9 @@ fn continuation(
     for replica in session.sim().ids().filter(|_| setting.sync_ms.is_some()) {
         let mut durations = session.sim().disk_settings(replica).durations;
         durations.sync_us = trial_run.extensions.disk.durations.sync_us;
-        actions.push(Action::SetDurations { replica, durations });
+        actions.push(Command::SetDurations { replica, durations });
     }
-    actions.push(Action::Reseed { seed: u32::try_from(trial_run.seed % (1 << 32)).unwrap_or(0) });
+    actions.push(Command::Reseed { seed: u32::try_from(trial_run.seed % (1 << 32)).unwrap_or(0) });
     let [timeout_min_us, timeout_max_us] = Preset::CurrentMoment
         .defaults_for(run)
         .election_timeout_ms
@@ -141,7 +138,7 @@ fn continuation(
     }
     for action in actions {
         // A leader or a node that is down has no timer to set.
-        let _ = session.perform_without_undo(action);
+        let _ = session.act_without_undo(action);
     }
     Ok(session.run())
 }

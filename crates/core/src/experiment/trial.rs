@@ -84,8 +84,8 @@ impl TrialRunner {
     }
 
     fn apply(&mut self, command: Command) {
-        let placed_command = Placed::by_hand(self.sim.steps(), self.now_us, command);
-        if self.sim.apply(placed_command).is_ok() {
+        let placed_command = Placed::manual(self.sim.steps(), self.now_us, command);
+        if self.sim.perform(placed_command).is_ok() {
             self.run.commands.push(placed_command.into());
         }
     }

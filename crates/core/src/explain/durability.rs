@@ -84,7 +84,7 @@ pub fn is_provable(sim: &Sim) -> bool {
 pub fn with_all_restarted(sim: &Sim) -> Sim {
     let mut restarted_sim = sim.clone();
     for replica in sim.ids().filter(|&id| sim.replica(id).is_none()) {
-        let _ = restarted_sim.apply(Placed::by_hand(
+        let _ = restarted_sim.perform(Placed::manual(
             restarted_sim.steps(),
             restarted_sim.now_us(),
             Command::Restart { replica, is_wiped: false },

@@ -44,7 +44,7 @@ pub use reason::{Reason, reason};
 pub(crate) use trial::rejects_until_timer_fires;
 
 use crate::raft::{AnyKind, AnyNote, Fault, MessageSummary, NoteCategory, ReplicaId, RequestError, TaskKind, Timer};
-use crate::sim::{ClientNote, ClientTimer, Command, EventName, StepTrace, TraceEvent, TraceEventKind};
+use crate::sim::{ClientNote, ClientTimer, Command, EventName, TraceEvent, TraceEventKind};
 
 /// The cause of a step.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -103,15 +103,6 @@ pub struct Explanation {
 /// Explains a step from its trace. `is_open` is true if some of the step's tasks have not run yet.
 #[must_use]
 pub fn explain(trace: &[TraceEvent], is_open: bool) -> Explanation {
-    explain_step(StepTrace::new(trace, &[]), is_open)
-}
-
-/// Like [`explain`], but the step may also be an action that is not a [`Command`], such as a disk stall. [`Trigger`]
-/// has no variant for those, so it is reported as a task of its node.
-#[must_use]
-#[doc(hidden)]
-pub fn explain_step(step: StepTrace<'_>, is_open: bool) -> Explanation {
-    let trace = step.events;
     let first_task = || {
         trace.iter().find_map(|event| match event.what {
             TraceEventKind::Task { kind, .. } => Some(Trigger::Task { replica: event.replica, kind: Some(kind) }),
@@ -140,8 +131,6 @@ pub fn explain_step(step: StepTrace<'_>, is_open: bool) -> Explanation {
         // An input that was handled in another one's step has no trigger of its own.
         .or_else(first_task)
         .unwrap_or(Trigger::Began);
-    // An action's `place` is the node that it affects.
-    let trigger = step.action().map_or(trigger, |action| Trigger::Task { replica: action.place(), kind: None });
     let notes = trace.iter().filter_map(|event| match event.what {
         TraceEventKind::Note(note) => Some((event.replica, note)),
         _ => None,
@@ -251,7 +240,7 @@ mod tests {
             ours: LogEnd { epoch: 0, end: 0 },
         }));
         let trace = [event(delivered), event(became(RoleKind::Unattached, Cause::HigherEpoch)), event(granted)];
-        let vote = explain_step(StepTrace::new(&trace, &[]), false);
+        let vote = explain(&trace, false);
         assert!(matches!(vote.why, Some((_, Either::KRaft(Note::Became { .. })))));
         assert!(matches!(vote.then, Some((_, Either::KRaft(Note::Granted { .. })))));
         let counted = TraceEventKind::Note(Either::KRaft(Note::Counted {
@@ -262,7 +251,7 @@ mod tests {
             need: 2,
         }));
         let trace = [event(delivered), event(counted), event(became(RoleKind::Leader, Cause::MajorityGranted))];
-        let election = explain_step(StepTrace::new(&trace, &[]), false);
+        let election = explain(&trace, false);
         assert!(matches!(election.why, Some((_, Either::KRaft(Note::Counted { .. })))));
         assert!(matches!(election.then, Some((_, Either::KRaft(Note::Became { to: RoleKind::Leader, .. })))));
     }

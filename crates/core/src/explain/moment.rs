@@ -64,8 +64,14 @@ pub enum Change {
 /// committed entries for the first time. A follower that only learns of a commit makes no change.
 #[must_use]
 pub fn change(trace: &[TraceEvent], is_commit: bool) -> Option<Change> {
-    let has_command =
-        || trace.iter().any(|event| matches!(event.what, TraceEventKind::Began | TraceEventKind::Command(_)));
+    let restores_disk = || {
+        trace.iter().any(|event| {
+            matches!(
+                event.what,
+                TraceEventKind::Command(Command::RestartFromBackup { .. } | Command::RestartTruncated { .. })
+            )
+        })
+    };
     let change = |event: &TraceEvent| {
         let id = event.replica;
         Some(match event.what {
@@ -79,9 +85,9 @@ pub fn change(trace: &[TraceEvent], is_commit: bool) -> Option<Change> {
             TraceEventKind::Command(Command::Partition { .. } | Command::Heal | Command::SetCut { .. }) => {
                 Change::Network
             }
-            // A restart that is not a command, such as one from a backup.
+            // A restart from a backup or with a damaged log can be impossible, so only the node's note proves it.
             TraceEventKind::Note(note)
-                if note.role_change().is_some_and(|change| change.from.is_none()) && !has_command() =>
+                if note.role_change().is_some_and(|change| change.from.is_none()) && restores_disk() =>
             {
                 Change::Started(id)
             }

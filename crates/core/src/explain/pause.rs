@@ -22,7 +22,7 @@ pub(crate) fn resumed(sim: &Sim, now_us: u64) -> Option<Sim> {
     let paused = paused_nodes(sim);
     let mut copy = (!paused.is_empty()).then(|| sim.clone())?;
     for replica in paused.iter() {
-        copy.apply(Placed::by_hand(copy.steps(), now_us, Command::Resume { replica })).ok()?;
+        copy.perform(Placed::manual(copy.steps(), now_us, Command::Resume { replica })).ok()?;
     }
     Some(copy)
 }

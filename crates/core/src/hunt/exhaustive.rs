@@ -9,7 +9,7 @@ use super::replay::{FoundRun, SearchFinding};
 use crate::raft::{Encoder, Replica, ReplicaId, RoleKind, encode_entry};
 use crate::scenario::Run;
 use crate::session::Session;
-use crate::sim::{Action, Command, Durations, EventName, NetworkMessage, Placed, Sim};
+use crate::sim::{Command, Durations, EventName, NetworkMessage, Placed, Sim};
 use std::collections::BTreeSet;
 
 /// The limits that make the state space finite.
@@ -133,7 +133,7 @@ impl ExhaustiveSearch {
         let mut sim = Session::from_run(self.run.clone()).expect("the record is good").sim().clone();
         let mut commands = Vec::new();
         for command in path.into_iter().rev() {
-            commands.extend(apply_transition(&mut sim, command).into_iter().flatten().map(Placed::<Action>::from));
+            commands.extend(apply_transition(&mut sim, command).into_iter().flatten().map(Placed::from));
         }
         Run { commands, position: sim.steps(), ..self.run.clone() }
     }
@@ -185,8 +185,8 @@ fn apply_transition(sim: &mut Sim, command: Command) -> Option<Vec<Placed>> {
     let mut applied_commands = Vec::new();
     for command in transition_commands(command) {
         // The command is recorded as a user's action at the current step and at time 0, where the clock stays.
-        let placed_command = Placed::by_hand(sim.steps(), 0, command);
-        sim.apply(placed_command).ok()?;
+        let placed_command = Placed::manual(sim.steps(), 0, command);
+        sim.perform(placed_command).ok()?;
         applied_commands.push(placed_command);
         while sim.next_due_us() == 0 && sim.step() {}
     }

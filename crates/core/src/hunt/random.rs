@@ -14,8 +14,8 @@ use crate::raft::{MemberChange, ReplicaId, ReplicaSet, RoleKind, StateMachineReq
 use crate::scenario::Run;
 use crate::session::Session;
 use crate::sim::{
-    Action, ClientOptions, Command, Durations, EventName, Groups, LinkConditions, PPM, Placed, Property, Sim, Stream,
-    Writes, scale,
+    ClientOptions, Command, Durations, EventName, Groups, LinkConditions, PPM, Placed, Property, Sim, Stream, Writes,
+    scale,
 };
 
 /// The length of each phase, in events. Faulty and calm phases alternate.
@@ -38,7 +38,7 @@ pub struct RandomRun {
     run: Run,
     sim: Sim,
     /// The actions so far, each with its step and time, from which the run can be replayed.
-    actions: Vec<Placed<Action>>,
+    actions: Vec<Placed>,
     random: Stream,
     /// Whether disks may be lost.
     may_wipe_disks: bool,
@@ -226,14 +226,14 @@ impl RandomRun {
     }
 
     /// A stall of up to a timeout, or a crash during a sync.
-    fn draw_disk_fault(&mut self) -> Action {
+    fn draw_disk_fault(&mut self) -> Command {
         let replica = self.random_node();
         // A pending work event means that the node is in the middle of a sync, an apply or a snapshot.
         if self.sim.work_event(replica).is_some() {
             return self.crash_for_restart(replica).into();
         }
         let longest_stall_us = self.run.protocol.timing().shortest_timeout_ms.saturating_mul(1_000);
-        Action::StallDisk { replica, duration_us: self.random_below(longest_stall_us) }
+        Command::StallDisk { replica, duration_us: self.random_below(longest_stall_us) }
     }
 
     /// A random fault or request.
@@ -306,7 +306,7 @@ impl RandomRun {
     }
 
     /// Performs and records an action. Returns false if it is impossible in the current state.
-    fn try_perform(&mut self, action: impl Into<Action>) -> bool {
+    fn try_perform(&mut self, action: Command) -> bool {
         let placed_action = Placed::manual(self.sim.steps(), self.sim.now_us(), action.into());
         let was_performed = self.sim.perform(placed_action).is_ok();
         if was_performed {

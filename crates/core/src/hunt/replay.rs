@@ -1,9 +1,9 @@
 //! Replays a run with modified actions, to check whether it still reproduces a violation or a condition.
 
 use crate::executor::NEVER;
-use crate::scenario::{Run, validate_action};
+use crate::scenario::{Run, validate_command};
 use crate::session::{Condition, Session};
-use crate::sim::{Action, Placed, Property, Sim};
+use crate::sim::{Command, Placed, Property, Sim};
 
 /// The violation or the condition with which a run ends.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -47,7 +47,7 @@ impl FoundRun {
 pub struct TimedAction {
     pub at_us: u64,
     pub events_at_instant: u32,
-    pub action: Action,
+    pub action: Command,
 }
 
 /// A replay in progress, with the number of events that have happened at the current time.
@@ -83,7 +83,7 @@ impl Player {
         &mut self,
         replica_count: u8,
         actions: &mut std::iter::Peekable<impl Iterator<Item = &'a TimedAction>>,
-        performed_actions: &mut Vec<Placed<Action>>,
+        performed_actions: &mut Vec<Placed>,
     ) -> bool {
         let Some(timed_action) = actions.next_if(|timed_action| self.is_time_for(timed_action)) else {
             return self.sim.next_due_us() < NEVER && self.step();
@@ -91,7 +91,8 @@ impl Player {
         let placed_action =
             Placed::manual(self.sim.steps(), timed_action.at_us.max(self.sim.now_us()), timed_action.action);
         // The action may name a node that has been removed. The empty string would only label the error.
-        if validate_action("", &timed_action.action, replica_count).is_ok() && self.sim.perform(placed_action).is_ok() {
+        if validate_command("", &timed_action.action, replica_count).is_ok() && self.sim.perform(placed_action).is_ok()
+        {
             performed_actions.push(placed_action);
         }
         true
@@ -116,7 +117,7 @@ pub fn run_until_condition(run: &Run, condition: Condition) -> Option<FoundRun> 
 /// The actions of a run, with their times.
 pub fn timed_actions(run: &Run) -> Vec<TimedAction> {
     let mut player = Player::new(run).expect("the run can be opened");
-    let perform_and_time = |placed_action: &Placed<Action>| {
+    let perform_and_time = |placed_action: &Placed| {
         while player.sim.steps() < placed_action.step && player.step() {}
         player.sim.perform(*placed_action).expect("it was possible then");
         TimedAction {

@@ -79,7 +79,7 @@ impl Journey {
 
 /// The retained events up to the present, each with the moment after it.
 fn past_events(session: &Session) -> impl Iterator<Item = (Moment, &TraceEvent)> {
-    let steps = session.recent().filter(|&(position, _)| position <= session.position());
+    let steps = session.traces().filter(|&(position, _)| position <= session.position());
     steps.flat_map(|(position, trace)| trace.iter().map(move |event| (Moment { position, at_us: event.at_us }, event)))
 }
 

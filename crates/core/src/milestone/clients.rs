@@ -100,5 +100,5 @@ pub(super) fn detect(event: &Event<'_>, milestones: &mut Vec<Milestone>) {
             milestones.extend(read_result(event, old.and_then(|old| old.wait), new));
         }
     }
-    milestones.extend(event.trace.events.iter().filter_map(|trace_event| retry(event.sim, trace_event)));
+    milestones.extend(event.trace.iter().filter_map(|trace_event| retry(event.sim, trace_event)));
 }

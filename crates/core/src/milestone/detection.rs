@@ -4,21 +4,20 @@ use super::kinds::Milestone;
 use super::observation::{Event, Observation};
 use super::{clients, fates, leadership, logs, membership, refusals};
 use crate::raft::NoteCategory;
-use crate::sim::{Command, Sim, StepTrace, TraceEventKind, notes_of};
+use crate::sim::{Command, Sim, TraceEvent, TraceEventKind, notes_of};
 
 /// Whether the user has set the state directly, so that no difference is a result of the protocol.
-fn is_edit(trace: StepTrace<'_>) -> bool {
-    let mut kinds = trace.events.iter().map(|event| event.what);
+fn is_edit(trace: &[TraceEvent]) -> bool {
+    let mut kinds = trace.iter().map(|event| event.what);
     kinds.any(|kind| matches!(kind, TraceEventKind::Command(Command::Edit { .. } | Command::NumberEntries)))
 }
 
 impl Observation {
     /// Moves on by one event, and returns its milestones. Causes come before their effects.
-    pub fn advance(&mut self, sim: &Sim, trace: StepTrace<'_>) -> Vec<Milestone> {
+    pub fn advance(&mut self, sim: &Sim, trace: &[TraceEvent]) -> Vec<Milestone> {
         let is_edit = is_edit(trace);
         // Only these can change a log without changing its ends.
-        let rewrites_log =
-            is_edit || notes_of(trace.events).any(|note| note.summary().theme == NoteCategory::TRUNCATION);
+        let rewrites_log = is_edit || notes_of(trace).any(|note| note.summary().theme == NoteCategory::TRUNCATION);
         let after = Self::new(sim, (!rewrites_log).then_some(self));
         let event = Event { before: self, after: &after, sim, trace };
         let mut milestones = Vec::new();

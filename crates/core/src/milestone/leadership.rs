@@ -3,7 +3,7 @@
 use super::kinds::{DefeatCause, Milestone, StepDownReason};
 use super::observation::{Event, NodeState};
 use crate::raft::{NoteCategory, ReplicaId, ReplicaSet, RoleCause, RoleKind};
-use crate::sim::{InputSource, notes_of};
+use crate::sim::{InputSource, inputs_of, notes_of};
 
 pub(super) const fn is_removal(milestone: &Milestone) -> bool {
     matches!(milestone, Milestone::SteppedDown { reason: StepDownReason::Removed { .. }, .. })
@@ -16,7 +16,7 @@ fn cause_of_leaving(event: &Event<'_>, node: ReplicaId, role: RoleKind) -> Optio
 
 /// The node whose message has made a leader step down.
 fn deposer(event: &Event<'_>) -> Option<ReplicaId> {
-    let input = event.trace.inputs().into_iter().find(|input| {
+    let input = inputs_of(event.trace).into_iter().find(|input| {
         notes_of(&input.events)
             .filter_map(|note| note.role_change())
             .any(|change| change.from == Some(RoleKind::Leader))

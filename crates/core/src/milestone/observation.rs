@@ -8,7 +8,7 @@ use crate::explain::{is_same_entry, stored_log};
 use crate::raft::{
     AnyNote, Log, ReadWait, Replica, ReplicaId, ReplicaSet, RoleKind, Status, Traffic, Verdict, Voters, Votes,
 };
-use crate::sim::{Sim, StepTrace, SubmittedRead, TraceEventKind};
+use crate::sim::{Sim, SubmittedRead, TraceEvent, TraceEventKind};
 use std::sync::Arc;
 
 fn winnable_campaign(status: Status, tally: Votes) -> Option<Campaign> {
@@ -114,7 +114,7 @@ pub(super) struct Event<'a> {
     pub after: &'a Observation,
     /// The whole cluster after the event.
     pub sim: &'a Sim,
-    pub trace: StepTrace<'a>,
+    pub trace: &'a [TraceEvent],
 }
 
 impl Event<'_> {
@@ -124,7 +124,7 @@ impl Event<'_> {
     }
 
     pub fn notes_of(&self, node: ReplicaId) -> impl Iterator<Item = AnyNote> {
-        self.trace.events.iter().filter_map(move |event| match event.what {
+        self.trace.iter().filter_map(move |event| match event.what {
             TraceEventKind::Note(note) if event.replica == node => Some(note),
             _ => None,
         })

@@ -20,5 +20,5 @@ pub fn refusals_in(trace: &[TraceEvent]) -> impl Iterator<Item = (ReplicaId, Ref
 }
 
 pub(super) fn detect(event: &Event<'_>, milestones: &mut Vec<Milestone>) {
-    milestones.extend(refusals_in(event.trace.events).map(|(node, request)| Milestone::Refused { node, request }));
+    milestones.extend(refusals_in(event.trace).map(|(node, request)| Milestone::Refused { node, request }));
 }

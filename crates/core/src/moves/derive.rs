@@ -5,7 +5,7 @@ use super::series::{Series, SeriesKind, is_directly_followed};
 use super::side_effects::drops_at_wall;
 use crate::raft::{Family, ReplicaId, RoleKind};
 use crate::session::Session;
-use crate::sim::{Action, Command, Placed, Plan, Sim};
+use crate::sim::{Command, Placed, Plan, Sim};
 use std::ops::Range;
 
 /// How many events before an action are replayed, to count those at its instant. Longer stretches without an action are
@@ -36,7 +36,7 @@ pub enum MoveKind {
 pub struct Move {
     pub kind: MoveKind,
     /// What it did in the original run. Never empty.
-    pub actions: Vec<Placed<Action>>,
+    pub actions: Vec<Placed>,
     /// How many events ran at its instant, after the previous move.
     pub(super) preceding_event_count: u32,
 }
@@ -46,14 +46,14 @@ pub(super) fn is_leader(sim: &Sim, node: ReplicaId) -> bool {
 }
 
 /// The number of deliveries with which `actions` begin, if they are exactly the next wave.
-pub fn recorded_wave_length(sim: &Sim, actions: &[Placed<Action>]) -> Option<usize> {
+pub fn recorded_wave_length(sim: &Sim, actions: &[Placed]) -> Option<usize> {
     let wave = wave(sim);
     let recorded = actions.get(..wave.len())?.chunk_by(is_directly_followed).next()?;
-    recorded.iter().map(|action| action.command).eq(wave.into_iter().map(Action::from)).then_some(recorded.len())
+    recorded.iter().map(|action| action.command).eq(wave.into_iter().map(Command::from)).then_some(recorded.len())
 }
 
 /// The first move in a series of deliveries, and its number of actions.
-fn first_delivery_move(sim: &Sim, deliveries: &[Placed<Action>]) -> (MoveKind, usize) {
+fn first_delivery_move(sim: &Sim, deliveries: &[Placed]) -> (MoveKind, usize) {
     if deliveries[0].tasks > 0 || recorded_wave_length(sim, deliveries).is_none() {
         return (MoveKind::Literal, 1);
     }
@@ -84,7 +84,7 @@ fn first_move(sim: &Sim, family: Family, series: Series<'_>) -> (MoveKind, usize
             let crossing_count = drops_at_wall(sim, series.at_us(), &walls).len();
             MoveKind::Wall { drops_all_crossing: is_by_hand && crossing_count + walls.len() == length }
         }
-        (_, Action::Command(Command::Append { replica, .. })) if is_leader(sim, replica) => {
+        (_, Command::Append { replica, .. }) if is_leader(sim, replica) => {
             MoveKind::Write { ends_linger: length > 1 || is_by_hand && family == Family::PAPER }
         }
         _ => MoveKind::Literal,
@@ -125,8 +125,8 @@ pub(super) fn visit_moves(session: &Session, positions: Range<u64>, visitor: &mu
 
 impl Move {
     /// An action that is still waiting for its time. It comes after `position`.
-    pub(super) fn scheduled(plan: Plan<Action>, position: u64) -> Self {
-        let is_write = matches!(plan.command, Action::Command(Command::Append { .. }));
+    pub(super) fn scheduled(plan: Plan, position: u64) -> Self {
+        let is_write = matches!(plan.command, Command::Append { .. });
         Self {
             kind: if is_write { MoveKind::Write { ends_linger: false } } else { MoveKind::Literal },
             actions: vec![Placed { is_planned: true, ..Placed::manual(position, plan.at_us, plan.command) }],

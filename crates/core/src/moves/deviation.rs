@@ -3,7 +3,7 @@
 use super::perform::Hindrance;
 use super::standing::Difference;
 use crate::raft::{Ballot, ClientResponse, RefusedRequest, ReplicaId};
-use crate::sim::{Action, Placed, TraceEvent, notes_of};
+use crate::sim::{Placed, TraceEvent, notes_of};
 
 /// Why a move has failed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -44,7 +44,7 @@ pub enum DeviationKind {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Deviation {
     /// The action that names the move in the original run. `None` if the runs differ before any move.
-    pub action: Option<Placed<Action>>,
+    pub action: Option<Placed>,
     pub kind: DeviationKind,
     /// The moment of the original run at which it shows.
     pub position: u64,

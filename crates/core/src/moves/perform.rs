@@ -7,7 +7,7 @@ use super::series::{is_drop, is_forced_timeout};
 use super::side_effects::{drops_at_wall, end_of_linger};
 use crate::raft::ReplicaId;
 use crate::session::{ActError, Session};
-use crate::sim::{Action, Command, CommandError, EventName, Placed, Sim};
+use crate::sim::{Command, CommandError, EventName, Placed, Sim};
 
 /// Why a move cannot be made.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -63,20 +63,19 @@ fn nearest_leader(sim: &Sim, node: ReplicaId) -> Option<ReplicaId> {
 }
 
 /// Performs an action, unless the cluster already is as the action would leave it.
-pub(super) fn perform(session: &mut Session, action: impl Into<Action>) -> Result<(), Hindrance> {
+pub(super) fn perform(session: &mut Session, action: Command) -> Result<(), Hindrance> {
     use CommandError::{IsDown, IsNotHeld, IsNotPaused, IsUp, NothingToHeal};
-    let action = action.into();
-    match (session.perform_without_undo(action), action.as_command()) {
+    match (session.act_without_undo(action), action) {
         (Ok(()) | Err(ActError::Command(NothingToHeal | IsNotPaused(_) | IsNotHeld)), _)
-        | (Err(ActError::Command(IsUp(_))), Some(Command::Restart { is_wiped: false, .. }))
-        | (Err(ActError::Command(IsDown(_))), Some(Command::Crash { .. })) => Ok(()),
+        | (Err(ActError::Command(IsUp(_))), Command::Restart { is_wiped: false, .. })
+        | (Err(ActError::Command(IsDown(_))), Command::Crash { .. }) => Ok(()),
         (Err(ActError::Command(error)), _) => Err(Hindrance::Rejected(error)),
         (Err(_), _) => Err(Hindrance::RunIsFull),
     }
 }
 
 /// The actions of a move that the user chose. Only these are repeated, because the others depend on the run.
-pub(super) fn chosen_actions(original: &Move) -> &[Placed<Action>] {
+pub(super) fn chosen_actions(original: &Move) -> &[Placed] {
     match original.kind {
         MoveKind::Round | MoveKind::Waves(_) | MoveKind::DropAll => &original.actions[..1],
         MoveKind::Wall { .. } | MoveKind::Write { .. } => original.series().chosen_actions(),
@@ -85,7 +84,7 @@ pub(super) fn chosen_actions(original: &Move) -> &[Placed<Action>] {
 }
 
 /// If a move puts up `walls`, drops the messages that cross them.
-pub(super) fn drop_crossing_messages(session: &mut Session, original: &Move, walls: &[Action]) {
+pub(super) fn drop_crossing_messages(session: &mut Session, original: &Move, walls: &[Command]) {
     let drops = match original.kind {
         MoveKind::Wall { .. } if walls.is_empty() => return,
         MoveKind::Wall { drops_all_crossing: true } => drops_at_wall(session.sim(), session.playhead_us(), walls),
@@ -101,24 +100,23 @@ pub(super) fn drop_crossing_messages(session: &mut Session, original: &Move, wal
 }
 
 /// What one of a move's [chosen actions](chosen_actions) amounts to at the playhead.
-pub(super) fn adapt(session: &Session, kind: MoveKind, action: Action) -> Result<Vec<Action>, Hindrance> {
+pub(super) fn adapt(session: &Session, kind: MoveKind, action: Command) -> Result<Vec<Command>, Hindrance> {
     let (sim, now_us) = (session.sim(), session.playhead_us());
-    let commands = match (kind, action.as_command()) {
+    Ok(match (kind, action) {
         (MoveKind::Round, _) => deliveries(sim, now_us, WAVES_MAX),
         (MoveKind::Waves(count), _) => deliveries(sim, now_us, count),
         (MoveKind::DropAll, _) => pending_events(sim).filter_map(drop_of).collect(),
-        (MoveKind::Write { ends_linger }, Some(Command::Append { replica, key, value, count })) => {
+        (MoveKind::Write { ends_linger }, Command::Append { replica, key, value, count }) => {
             let leader = nearest_leader(sim, replica).ok_or(Hindrance::NoLeader)?;
             let write = Command::Append { replica: leader, key, value, count }.into();
             let linger = if ends_linger { end_of_linger(sim, now_us, write) } else { None };
-            return Ok([write].into_iter().chain(linger).collect());
+            [write].into_iter().chain(linger).collect()
         }
         _ if is_forced_timeout(action) => vec![Command::RunNow { event: election_timer(sim, action.place())? }],
-        (_, Some(Command::RunNow { event })) => vec![Command::RunNow { event: counterpart(sim, event)? }],
-        (_, Some(Command::Drop { from, to, number, is_copy })) => {
+        (_, Command::RunNow { event }) => vec![Command::RunNow { event: counterpart(sim, event)? }],
+        (_, Command::Drop { from, to, number, is_copy }) => {
             Vec::from_iter(drop_of(counterpart(sim, (from, to, number, is_copy).into())?))
         }
-        _ => return Ok(vec![action]),
-    };
-    Ok(commands.into_iter().map(Action::from).collect())
+        _ => vec![action],
+    })
 }

@@ -5,18 +5,18 @@ use super::derive::Move;
 use super::pause::{Pause, Place};
 use super::perform::{Hindrance, adapt, chosen_actions, drop_crossing_messages, perform};
 use crate::session::Session;
-use crate::sim::{Action, Placed};
+use crate::sim::{Command, Placed};
 use std::sync::Arc;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct FailedMove {
     /// The action of the original run.
-    pub action: Placed<Action>,
+    pub action: Placed,
     pub hindrance: Hindrance,
 }
 
 /// Gives the action to perform in place of an original one, or `None` to leave it out.
-type Substitution<'a> = &'a dyn Fn(&Session, Placed<Action>) -> Option<Action>;
+type Substitution<'a> = &'a dyn Fn(&Session, Placed) -> Option<Command>;
 
 /// How far a session has come in repeating some moves. That session must be at its end whenever it is passed in.
 #[derive(Clone, Debug)]

@@ -19,7 +19,7 @@ use super::turns::{Aim, IntendedMove, Takeover, Turn, readdressed, starts_electi
 use crate::milestone::refusals_in;
 use crate::raft::{ClientResponse, Family, ReplicaId, StateMachineRequest};
 use crate::session::Session;
-use crate::sim::{Action, Command, CommandError, EventName, Placed, Plan, Sim};
+use crate::sim::{Command, CommandError, EventName, Placed, Plan, Sim};
 use std::ops::Range;
 use std::rc::Rc;
 
@@ -51,9 +51,9 @@ pub struct Rerun {
     /// Whether the voters have to wait for their timers, since the user last started an election.
     awaits_timers: bool,
     /// The latest membership change or transfer, which its node may still give up.
-    lasting_request: Option<Placed<Action>>,
+    lasting_request: Option<Placed>,
     /// The user's last attempt at an election, if the original had not reached its win.
-    undecided_attempt: Option<Placed<Action>>,
+    undecided_attempt: Option<Placed>,
 }
 
 /// The node itself if it leads, or else the latest leader that no partition or blocked link separates from it.
@@ -67,13 +67,13 @@ fn running_leader_near(sim: &Sim, node: ReplicaId) -> Option<ReplicaId> {
     leader_near(sim, node).filter(|&leader| !sim.is_paused(leader))
 }
 
-const fn is_lasting_request(action: Action) -> bool {
-    matches!(action, Action::Command(Command::ChangeMembers { .. } | Command::Transfer { .. }))
+const fn is_lasting_request(action: Command) -> bool {
+    matches!(action, Command::ChangeMembers { .. } | Command::Transfer { .. })
 }
 
 /// The refusal of the read that an action has just made.
-fn read_refusal(sim: &Sim, action: Action) -> Option<Failure> {
-    let Action::Command(Command::Ask { ask: StateMachineRequest::Read { .. }, .. }) = action else { return None };
+fn read_refusal(sim: &Sim, action: Command) -> Option<Failure> {
+    let Command::Ask { ask: StateMachineRequest::Read { .. }, .. } = action else { return None };
     let read = sim.reads().last()?;
     let response = read.response.filter(|response| !matches!(response, ClientResponse::Done { .. }))?;
     Some(Failure::ReadRefused { node: read.node, response })
@@ -120,7 +120,7 @@ impl Rerun {
     }
 
     /// The actions that have not had their turn, at the times of the rerun.
-    pub fn remaining_actions(&self) -> impl Iterator<Item = Plan<Action>> {
+    pub fn remaining_actions(&self) -> impl Iterator<Item = Plan> {
         let moves = self.turns[self.taken_turns.len()..].iter().filter_map(Turn::as_move);
         let actions = moves.flat_map(|later| &later.actions);
         actions.map(|action| Plan { at_us: action.at_us.saturating_add(self.delay_us), command: action.command })
@@ -198,13 +198,13 @@ impl Rerun {
     }
 
     /// The last action before a position of the original that has started something.
-    fn last_start(&self, position: u64) -> Option<Placed<Action>> {
+    fn last_start(&self, position: u64) -> Option<Placed> {
         let actions = self.original.actions().iter();
         actions.rev().find(|action| action.step < position && starts_something(action.command)).copied()
     }
 
     /// Records a deviation at the present moment. `position` is that of the original.
-    fn record(&mut self, session: &Session, action: Option<Placed<Action>>, position: u64, kind: DeviationKind) {
+    fn record(&mut self, session: &Session, action: Option<Placed>, position: u64, kind: DeviationKind) {
         let at_us = session.playhead_us().saturating_sub(self.delay_us);
         self.deviations.push(Deviation { action, kind, position, at_us });
     }
@@ -227,13 +227,14 @@ impl Rerun {
     }
 
     /// Whether a node has refused a request in the original too.
-    fn was_refused(&self, request: Placed<Action>) -> bool {
+    fn was_refused(&self, request: Placed) -> bool {
         let searched_count = if is_lasting_request(request.command) { LATE_REFUSAL_EVENTS_MAX } else { 1 };
         let next_request =
             self.original.actions().iter().find(|later| later.step > request.step && is_lasting_request(later.command));
         let end = (request.step + searched_count).min(next_request.map_or(self.original.length(), |next| next.step));
         let mut has_refusal = false;
-        self.original.visit(request.step + 1, end, &mut |_, trace| has_refusal |= refusals_in(trace).next().is_some());
+        self.original
+            .visit_traces(request.step + 1, end, &mut |_, trace| has_refusal |= refusals_in(trace).next().is_some());
         has_refusal
             || self
                 .original
@@ -242,7 +243,7 @@ impl Rerun {
     }
 
     /// Notices refusals in the last step. `request` is the user's action that has made that step, if there is one.
-    fn examine_last_step(&mut self, session: &Session, request: Option<Placed<Action>>) {
+    fn examine_last_step(&mut self, session: &Session, request: Option<Placed>) {
         let trace = session.last_step();
         self.awaits_timers |= is_refusal_for_leader(trace);
         let refusal = refusals_in(trace).next().map(|(node, request)| Failure::Refused { node, request });
@@ -255,11 +256,11 @@ impl Rerun {
         }
     }
 
-    fn perform_all(
+    fn act_all(
         &mut self,
         session: &mut Session,
-        actions: Vec<Action>,
-        request: Option<Placed<Action>>,
+        actions: Vec<Command>,
+        request: Option<Placed>,
     ) -> Result<(), Hindrance> {
         for action in actions {
             let start = session.position();
@@ -272,9 +273,9 @@ impl Rerun {
     }
 
     fn deliver_all(&mut self, session: &mut Session) {
-        let round = deliveries(session.sim(), session.playhead_us(), WAVES_MAX).into_iter().map(Action::from);
+        let round = deliveries(session.sim(), session.playhead_us(), WAVES_MAX).into_iter().map(Command::from);
         // Only a full run rejects these deliveries, and the next move reports that.
-        let _ = self.perform_all(session, round.collect(), None);
+        let _ = self.act_all(session, round.collect(), None);
     }
 
     /// Lets time pass until a running leader is near `node`, and returns that leader and the time. If none comes, no
@@ -354,7 +355,7 @@ impl Rerun {
     fn leader_for(
         &mut self,
         session: &mut Session,
-        request: Placed<Action>,
+        request: Placed,
         event_budget: &mut u64,
     ) -> Result<ReplicaId, Failure> {
         let node = request.command.place();
@@ -379,19 +380,18 @@ impl Rerun {
         &mut self,
         session: &mut Session,
         intended: &IntendedMove,
-        original: Placed<Action>,
+        original: Placed,
         event_budget: &mut u64,
     ) -> Result<(), Failure> {
         let mut action = original.command;
         let rejected = |error| Err(Failure::Hindered(Hindrance::Rejected(error)));
         match action {
             // The tasks of one run have no counterparts in another.
-            Action::FailTask { .. }
-            | Action::Command(Command::Cancel { .. } | Command::RunNow { event: EventName::Task { .. } }) => {
+            Command::FailTask { .. } | Command::Cancel { .. } | Command::RunNow { event: EventName::Task { .. } } => {
                 return rejected(CommandError::NoSuchEvent);
             }
             // No election is awaited for a request that no leader would accept.
-            Action::Command(Command::Ask { .. }) if !session.base().protocol.answers_clients() => {
+            Command::Ask { .. } if !session.base().protocol.answers_clients() => {
                 return rejected(CommandError::NotInThisProtocol);
             }
             _ => {}
@@ -406,7 +406,7 @@ impl Rerun {
         if is_forced_timeout(action) {
             self.awaits_timers = false;
         }
-        if let Action::Command(Command::Transfer { replica, .. }) = action
+        if let Command::Transfer { replica, .. } = action
             && session.base().protocol.has_resignation()
             && is_leader(session.sim(), replica)
         {
@@ -421,6 +421,6 @@ impl Rerun {
         if is_lasting_request(action) {
             self.lasting_request = Some(original);
         }
-        self.perform_all(session, actions, is_request.then_some(original)).map_err(Failure::Hindered)
+        self.act_all(session, actions, is_request.then_some(original)).map_err(Failure::Hindered)
     }
 }

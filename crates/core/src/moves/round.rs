@@ -77,7 +77,7 @@ pub fn deliveries(sim: &Sim, at_us: u64, wave_count: u32) -> Vec<Command> {
     let mut waves = Waves::new(&sim);
     while waves.delivered_count < wave_count {
         for command in wave(&sim) {
-            if sim.apply(Placed::by_hand(sim.steps(), at_us, command)).is_ok() {
+            if sim.perform(Placed::manual(sim.steps(), at_us, command)).is_ok() {
                 commands.push(command);
             }
         }

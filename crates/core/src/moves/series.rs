@@ -2,7 +2,7 @@
 
 use super::side_effects::is_linger_of;
 use crate::raft::TimerKind;
-use crate::sim::{Action, Command, EventName, Placed};
+use crate::sim::{Command, EventName, Placed};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum SeriesKind {
@@ -19,63 +19,61 @@ pub enum SeriesKind {
 pub struct Series<'a> {
     pub kind: SeriesKind,
     /// Never empty.
-    pub actions: &'a [Placed<Action>],
+    pub actions: &'a [Placed],
 }
 
-pub const fn is_forced_timeout(action: Action) -> bool {
-    matches!(action, Action::Command(Command::RunNow { event: EventName::Timer { timer, .. } })
+pub const fn is_forced_timeout(action: Command) -> bool {
+    matches!(action, Command::RunNow { event: EventName::Timer { timer, .. } }
         if matches!(timer.kind, TimerKind::Election | TimerKind::Fetch))
 }
 
 /// Whether an action starts something new. Delivering or dropping a message only does the network's work.
-pub const fn starts_something(action: Action) -> bool {
-    is_forced_timeout(action) || !matches!(action, Action::Command(Command::RunNow { .. } | Command::Drop { .. }))
+pub const fn starts_something(action: Command) -> bool {
+    is_forced_timeout(action) || !matches!(action, Command::RunNow { .. } | Command::Drop { .. })
 }
 
-pub(super) const fn is_drop(action: Action) -> bool {
-    matches!(action, Action::Command(Command::Drop { .. }))
+pub(super) const fn is_drop(action: Command) -> bool {
+    matches!(action, Command::Drop { .. })
 }
 
 /// Whether no event has run and no time has passed between two actions.
-pub(super) const fn is_directly_followed(action: &Placed<Action>, next: &Placed<Action>) -> bool {
+pub(super) const fn is_directly_followed(action: &Placed, next: &Placed) -> bool {
     next.step == action.step + 1 && next.tasks == 0 && next.at_us == action.at_us
 }
 
-fn belong_together(action: &Placed<Action>, next: &Placed<Action>) -> bool {
+fn belong_together(action: &Placed, next: &Placed) -> bool {
     use Command::{AddClient, Append, ClientRead, ClientRequest, Drop, Partition, RunNow, SetCut, SetRate};
     is_directly_followed(action, next)
-        && match action.command.as_command().zip(next.command.as_command()) {
-            Some(
-                (RunNow { event: EventName::Delivery { .. } }, RunNow { event: EventName::Delivery { .. } })
-                | (Drop { .. }, Drop { .. })
-                | (AddClient { .. }, ClientRequest { .. } | ClientRead { .. } | SetRate { .. } | Partition { .. }),
-            ) => true,
-            Some((SetCut { is_cut, .. }, SetCut { is_cut: is_next_cut, .. })) => is_cut == is_next_cut,
-            Some((Append { replica, .. }, RunNow { event })) => is_linger_of(replica, event),
+        && match (action.command, next.command) {
+            (RunNow { event: EventName::Delivery { .. } }, RunNow { event: EventName::Delivery { .. } })
+            | (Drop { .. }, Drop { .. })
+            | (AddClient { .. }, ClientRequest { .. } | ClientRead { .. } | SetRate { .. } | Partition { .. }) => true,
+            (SetCut { is_cut, .. }, SetCut { is_cut: is_next_cut, .. }) => is_cut == is_next_cut,
+            (Append { replica, .. }, RunNow { event }) => is_linger_of(replica, event),
             _ => false,
         }
 }
 
 /// Whether `wall` blocks the link of a dropped message.
-fn accounts_for(wall: Action, drop: Action) -> bool {
-    let Action::Command(Command::Drop { from: sender, to: receiver, .. }) = drop else { return false };
-    match wall.as_command() {
-        Some(Command::Partition { groups }) => groups.are_apart(sender, receiver),
-        Some(Command::SetCut { from, to, is_cut }) => is_cut && from == sender && to == receiver,
+fn accounts_for(wall: Command, drop: Command) -> bool {
+    let Command::Drop { from: sender, to: receiver, .. } = drop else { return false };
+    match wall {
+        Command::Partition { groups } => groups.are_apart(sender, receiver),
+        Command::SetCut { from, to, is_cut } => is_cut && from == sender && to == receiver,
         _ => false,
     }
 }
 
 impl<'a> Series<'a> {
     /// The series with which `actions` begin.
-    pub fn first_of(actions: &'a [Placed<Action>]) -> Option<Self> {
+    pub fn first_of(actions: &'a [Placed]) -> Option<Self> {
         let mut groups = actions.chunk_by(belong_together);
         let group = groups.next()?;
         let last = group.last()?;
-        let kind = match last.command.as_command() {
-            Some(Command::RunNow { event: EventName::Delivery { .. } }) => SeriesKind::Deliveries,
-            Some(Command::Drop { .. }) => SeriesKind::Drops,
-            Some(Command::Partition { .. } | Command::SetCut { is_cut: true, .. }) => SeriesKind::Wall,
+        let kind = match last.command {
+            Command::RunNow { event: EventName::Delivery { .. } } => SeriesKind::Deliveries,
+            Command::Drop { .. } => SeriesKind::Drops,
+            Command::Partition { .. } | Command::SetCut { is_cut: true, .. } => SeriesKind::Wall,
             _ => SeriesKind::Other,
         };
         if kind == SeriesKind::Drops
@@ -103,9 +101,9 @@ impl<'a> Series<'a> {
     }
 
     /// Its actions without their [side effects](super::side_effects).
-    pub fn chosen_actions(self) -> &'a [Placed<Action>] {
+    pub fn chosen_actions(self) -> &'a [Placed] {
         match self.actions[0].command {
-            Action::Command(Command::Append { .. }) => &self.actions[..1],
+            Command::Append { .. } => &self.actions[..1],
             _ if self.kind == SeriesKind::Wall => {
                 &self.actions[self.actions.partition_point(|action| is_drop(action.command))..]
             }
@@ -114,13 +112,13 @@ impl<'a> Series<'a> {
     }
 
     /// The action that stands for the series.
-    pub fn main_action(self) -> Action {
+    pub fn main_action(self) -> Command {
         let actions = self.chosen_actions();
         actions[actions.len() - 1].command
     }
 }
 
-pub fn series_of(mut actions: &[Placed<Action>]) -> impl Iterator<Item = Series<'_>> {
+pub fn series_of(mut actions: &[Placed]) -> impl Iterator<Item = Series<'_>> {
     std::iter::from_fn(move || {
         let series = Series::first_of(actions)?;
         actions = &actions[series.actions.len()..];
@@ -129,7 +127,7 @@ pub fn series_of(mut actions: &[Placed<Action>]) -> impl Iterator<Item = Series<
 }
 
 /// The series with the action that ends at a position. `None` if that step was an ordinary event.
-pub fn series_at(actions: &[Placed<Action>], position: u64) -> Option<Series<'_>> {
+pub fn series_at(actions: &[Placed], position: u64) -> Option<Series<'_>> {
     let index = actions.binary_search_by_key(&position, |action| action.step + 1).ok()?;
     let first_at_instant = actions.partition_point(|action| action.at_us < actions[index].at_us);
     series_of(&actions[first_at_instant..]).find(|series| series.end() >= position)

@@ -6,7 +6,7 @@
 use super::round::wave;
 use crate::raft::{Replica, ReplicaId, TimerKind};
 use crate::session::{ActError, Session};
-use crate::sim::{Action, Command, EventName, Flight, Placed, Sim};
+use crate::sim::{Command, EventName, Flight, Placed, Sim};
 
 /// The most messages with which a new KRaft node catches up.
 const CATCH_UP_MESSAGES_MAX: usize = 200;
@@ -17,7 +17,7 @@ fn is_travelling(flight: &Flight, now_us: u64) -> bool {
 }
 
 /// The cluster as it would be after some actions; `None` if one of them is impossible.
-fn cluster_after(sim: &Sim, at_us: u64, actions: &[Action]) -> Option<Sim> {
+fn cluster_after(sim: &Sim, at_us: u64, actions: &[Command]) -> Option<Sim> {
     let mut sim = sim.clone();
     for &action in actions {
         sim.perform(Placed::manual(sim.steps(), at_us, action)).ok()?;
@@ -26,7 +26,7 @@ fn cluster_after(sim: &Sim, at_us: u64, actions: &[Action]) -> Option<Sim> {
 }
 
 /// Drops the messages that are on the links that `actions` block.
-pub fn drops_at_wall(sim: &Sim, at_us: u64, actions: &[Action]) -> Vec<Action> {
+pub fn drops_at_wall(sim: &Sim, at_us: u64, actions: &[Command]) -> Vec<Command> {
     let Some(after) = cluster_after(sim, at_us, actions) else { return Vec::new() };
     sim.flights()
         .filter(|(key, flight)| after.is_blocked(key.from, key.to) && is_travelling(flight, at_us))
@@ -39,15 +39,15 @@ pub(super) fn is_linger_of(leader: ReplicaId, event: EventName) -> bool {
 }
 
 /// Makes a KRaft leader append a write at once, instead of waiting for more writes to fill its batch.
-pub fn end_of_linger(sim: &Sim, at_us: u64, write: Action) -> Option<Action> {
+pub fn end_of_linger(sim: &Sim, at_us: u64, write: Command) -> Option<Command> {
     let mut events = cluster_after(sim, at_us, &[write])?.pending().into_iter().map(|event| event.name);
     let event = events.find(|&event| is_linger_of(write.place(), event))?;
     Some(Command::RunNow { event }.into())
 }
 
 /// Whether an action delivers a message from or to a node.
-pub(super) fn is_delivery_at(node: ReplicaId, action: Action) -> bool {
-    let Action::Command(Command::RunNow { event: EventName::Delivery { from, to, .. } }) = action else { return false };
+pub(super) fn is_delivery_at(node: ReplicaId, action: Command) -> bool {
+    let Command::RunNow { event: EventName::Delivery { from, to, .. } } = action else { return false };
     from == node || to == node
 }
 
@@ -61,7 +61,7 @@ pub fn catch_up(session: &mut Session, leader: ReplicaId, node: ReplicaId) -> Re
         let has_caught_up =
             peers.iter().any(|peer| peer.id == node && peer.matched >= Some(replica.log().end_offset()));
         match wave(sim).into_iter().find(|&delivery| is_delivery_at(node, delivery.into())) {
-            Some(delivery) if !has_caught_up => session.perform_without_undo(delivery)?,
+            Some(delivery) if !has_caught_up => session.act_without_undo(delivery)?,
             _ => break,
         }
     }

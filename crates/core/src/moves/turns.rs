@@ -7,7 +7,7 @@ use super::side_effects::is_delivery_at;
 use super::standing::Standing;
 use crate::raft::{Family, MemberChange, ReplicaId, RoleKind};
 use crate::session::Session;
-use crate::sim::{Action, Command, Mark, MarkKind, Placed};
+use crate::sim::{Command, Mark, MarkKind, Placed};
 use std::ops::Range;
 
 #[derive(Clone, Debug)]
@@ -25,7 +25,7 @@ pub(super) struct IntendedMove {
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Takeover {
     pub winner: ReplicaId,
-    pub cause: Placed<Action>,
+    pub cause: Placed,
     /// Whether the user has also delivered all messages that followed the win.
     pub ends_round: bool,
 }
@@ -56,8 +56,8 @@ impl Turn {
 }
 
 /// The same request for another node. `None` for an action that is no request to a leader.
-pub(super) fn readdressed(action: Action, leader: ReplicaId) -> Option<Action> {
-    let mut command = action.as_command()?;
+pub(super) fn readdressed(action: Command, leader: ReplicaId) -> Option<Command> {
+    let mut command = action;
     match &mut command {
         Command::Append { replica, .. }
         | Command::Ask { replica, .. }
@@ -70,8 +70,8 @@ pub(super) fn readdressed(action: Action, leader: ReplicaId) -> Option<Action> {
     Some(command.into())
 }
 
-fn added_voter(action: Action) -> Option<ReplicaId> {
-    match action.as_command()? {
+fn added_voter(action: Command) -> Option<ReplicaId> {
+    match action {
         Command::ChangeMembers { how: MemberChange::Add, who, .. } if who.len() == 1 => who.iter().next(),
         _ => None,
     }
@@ -79,21 +79,21 @@ fn added_voter(action: Action) -> Option<ReplicaId> {
 
 /// If *Add node* has made a request: the position after the start of its node. The actions from there to the request
 /// are the deliveries with which the node has caught up.
-fn start_of_catching_up(original: &Session, request: Placed<Action>, node: ReplicaId) -> Option<u64> {
+fn start_of_catching_up(original: &Session, request: Placed, node: ReplicaId) -> Option<u64> {
     let actions = &original.actions()[..original.actions().partition_point(|action| action.step <= request.step)];
     let mut same_press = actions.chunk_by(is_directly_followed).next_back()?.iter().rev().skip(1);
     let start = same_press.find(|action| !is_delivery_at(node, action.command))?;
     (start.command == Command::Restart { replica: node, is_wiped: false }.into()).then_some(start.step + 1)
 }
 
-pub(super) const fn starts_election(action: Action) -> bool {
-    is_forced_timeout(action) || matches!(action, Action::Command(Command::Transfer { .. }))
+pub(super) const fn starts_election(action: Command) -> bool {
+    is_forced_timeout(action) || matches!(action, Command::Transfer { .. })
 }
 
 /// The win of the node that an action has made a candidate, if that comes within one election.
-pub(super) fn win_after(original: &Session, cause: Placed<Action>) -> Option<Mark> {
+pub(super) fn win_after(original: &Session, cause: Placed) -> Option<Mark> {
     let candidate = match cause.command {
-        Action::Command(Command::Transfer { to, .. }) => to,
+        Command::Transfer { to, .. } => to,
         action => Some(action.place()),
     };
     let deadline_us = cause.at_us.saturating_add(original.base().protocol.vote_timeout_us());

@@ -8,7 +8,7 @@ use crate::explain::pause::paused_nodes;
 use crate::explain::{QuestionAnswer, delivers, is_running};
 use crate::raft::{Family, Log, Replica, ReplicaId, ReplicaSet, RoleKind, Status, Traffic, Verdict};
 use crate::session::Session;
-use crate::sim::{Action, Command, Sim};
+use crate::sim::{Command, Sim};
 use serde::Serialize;
 
 /// Why a node cannot win.
@@ -64,9 +64,10 @@ impl<'a> Proofs<'a> {
     pub fn new(session: &'a Session, term: u32) -> Self {
         let sim = session.sim();
         let is_classic_raft = sim.settings().protocol.family() == Family::PAPER;
-        let has_changed_members = session.actions().iter().any(|action| {
-            action.step < session.position() && matches!(action.command, Action::Command(Command::ChangeMembers { .. }))
-        });
+        let has_changed_members = session
+            .actions()
+            .iter()
+            .any(|action| action.step < session.position() && matches!(action.command, Command::ChangeMembers { .. }));
         // An observer of a dynamic quorum can join by itself.
         let can_join = !is_classic_raft && sim.ids().any(|id| !sim.is_voter(id));
         let agree_on_voters = sim.ids().filter_map(|id| sim.votes(id)).all(|votes| votes.voters == sim.voters());

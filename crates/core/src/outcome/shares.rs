@@ -4,7 +4,7 @@
 use super::ballots::{Ballots, Outcome, candidates, contested_term};
 use crate::raft::{ReplicaId, ReplicaSet};
 use crate::session::{Session, just_elected};
-use crate::sim::{Action, Placed, Sim};
+use crate::sim::{Command, Placed, Sim};
 use serde::{Deserialize, Serialize};
 
 /// The usual number of runs.
@@ -60,7 +60,7 @@ struct Sample<'a> {
 impl<'a> Sample<'a> {
     fn new(session: &'a Session, seed: u32) -> Self {
         let mut sim = session.sim().clone();
-        let _ = sim.perform(Placed::manual(sim.steps(), session.playhead_us(), Action::Reseed { seed }));
+        let _ = sim.perform(Placed::manual(sim.steps(), session.playhead_us(), Command::Reseed { seed }));
         Self { session, sim, first_leader: None }
     }
 
@@ -146,7 +146,7 @@ pub(super) fn example(session: &Session, seed: u32) -> Option<Session> {
     let mut sample = Sample::new(session, seed);
     sample.finish_election()?;
     let mut session = session.ending_at(session.position());
-    session.perform_without_undo(Action::Reseed { seed }).ok()?;
+    session.act_without_undo(Command::Reseed { seed }).ok()?;
     while session.position() < sample.sim.steps() && session.step() {}
     Some(session)
 }

@@ -68,8 +68,8 @@ impl PracticeRun {
 
     /// Applies a command, unless the state does not allow it.
     pub fn apply(&mut self, command: Command) {
-        let placed_command = Placed::by_hand(self.sim.steps(), self.sim.now_us(), command);
-        if self.sim.apply(placed_command).is_ok() {
+        let placed_command = Placed::manual(self.sim.steps(), self.sim.now_us(), command);
+        if self.sim.perform(placed_command).is_ok() {
             self.commands.push(placed_command);
         }
     }

@@ -5,7 +5,7 @@ use crate::explain::{acknowledged, commits_older_by_count, reach, wiped_voters};
 use crate::milestone::{LogEntry, log_entry, uncommitted_change, uncommitted_entries};
 use crate::raft::{Entry, Payload, ReadWait, Replica, ReplicaId, ReplicaSet, RoleKind, StateMachineRequest, Voters};
 use crate::session::Session;
-use crate::sim::{Action, Command, Placed, Sim, SubmittedRead, Writes};
+use crate::sim::{Command, Placed, Sim, SubmittedRead, Writes};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Request {
@@ -140,9 +140,8 @@ impl OpenRequest {
     }
 
     /// The user's latest action that asks for it. A periodic client's request has none.
-    pub fn action(&self, session: &Session) -> Option<Placed<Action>> {
-        let is_own = |command| self.is_asked_by(session.sim(), command);
-        session.past_actions().iter().rfind(|action| action.command.as_command().is_some_and(is_own)).copied()
+    pub fn action(&self, session: &Session) -> Option<Placed> {
+        session.past_actions().iter().rfind(|action| self.is_asked_by(session.sim(), action.command)).copied()
     }
 
     /// Whether it is a membership change whose leader reaches a majority of the old voters, but not of the new ones.
@@ -156,9 +155,9 @@ impl OpenRequest {
 }
 
 /// The one among `requests` that the user has made last, with that action.
-pub fn latest_of_user(session: &Session, requests: &[OpenRequest]) -> Option<(OpenRequest, Placed<Action>)> {
+pub fn latest_of_user(session: &Session, requests: &[OpenRequest]) -> Option<(OpenRequest, Placed)> {
     session.past_actions().iter().rev().find_map(|&action| {
-        let command = action.command.as_command()?;
+        let command = action.command;
         Some((*requests.iter().rfind(|request| request.is_asked_by(session.sim(), command))?, action))
     })
 }

@@ -6,7 +6,7 @@ use super::plain::plain;
 use super::run::Run;
 use super::v1;
 use super::validate::{Code, InputError};
-use crate::sim::Action;
+use crate::sim::Command;
 use serde::Deserialize;
 use serde::de::DeserializeOwned;
 use serde_json::error::Category;
@@ -123,13 +123,13 @@ pub fn run_to_wire(run: &Run) -> v1::Scenario {
 
 /// Reads an action. Whether its nodes exist is checked when it is performed.
 #[doc(hidden)]
-pub fn action_from_wire(command: &v1::Command) -> Result<Action, InputError> {
-    v1::action_in("command", command)
+pub fn command_from_wire(command: &v1::Command) -> Result<Command, InputError> {
+    v1::command_in("command", command)
 }
 
 #[doc(hidden)]
-pub fn action_to_wire(action: Action) -> v1::Command {
-    v1::action_out(action)
+pub fn command_to_wire(action: Command) -> v1::Command {
+    v1::command_out(action)
 }
 
 #[cfg(test)]

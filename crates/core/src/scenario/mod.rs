@@ -18,10 +18,11 @@ mod validate;
 
 pub use json::read_json;
 #[doc(hidden)]
-pub use json::{action_from_wire, action_to_wire, run_from_wire, run_to_wire};
+pub use json::{command_from_wire, command_to_wire, run_from_wire, run_to_wire};
 pub use plain::{plain, plain_names};
+pub(crate) use run::is_extension;
 pub use run::{Chapter, Run, Start};
 #[doc(hidden)]
-pub use validate::validate_action;
+pub use validate::validate_command;
 pub(crate) use validate::{AT_US_MAX, COMMANDS_MAX};
-pub use validate::{Code, InputError, POSITION_MAX, validate_command};
+pub use validate::{Code, InputError, POSITION_MAX};

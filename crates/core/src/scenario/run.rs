@@ -10,7 +10,7 @@
 use crate::raft::classic::{ClassicSettings, Reads, Revision};
 use crate::raft::kraft::Behaviour;
 use crate::raft::{ClientSettings, Family, ProtocolSettings, ReplicaId, StateEdit};
-use crate::sim::{Action, Command, Extensions, LinkConditions, Placed, Plan};
+use crate::sim::{Command, Extensions, LinkConditions, Placed, Plan};
 
 /// The initial state of a replica.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -63,9 +63,9 @@ pub struct Run {
     /// One initial state per replica, or none if all start empty.
     pub starts: Vec<Start>,
     /// The actions that have been performed, such as crashes and writes, each with its position.
-    pub commands: Vec<Placed<Action>>,
+    pub commands: Vec<Placed>,
     /// The scheduled actions, ordered by time.
-    pub plans: Vec<Plan<Action>>,
+    pub plans: Vec<Plan>,
     /// The annotated positions, in ascending order.
     pub chapters: Vec<Chapter>,
     /// The position at which the run opens, in steps.
@@ -77,6 +77,22 @@ pub struct Run {
     /// The upper 32 bits of the state's [digest](crate::sim::Digests) at that position. If it is `None`, the replayed
     /// state is not verified.
     pub digest: Option<u32>,
+}
+
+/// Whether a command is one of the extensions of the file format, which the oldest files cannot contain. The behaviour
+/// of a file that names none depends on this list.
+pub(crate) const fn is_extension(command: Command) -> bool {
+    matches!(
+        command,
+        Command::SetSyncInterval { .. }
+            | Command::SetDurations { .. }
+            | Command::StallDisk { .. }
+            | Command::TakeBackup { .. }
+            | Command::RestartFromBackup { .. }
+            | Command::RestartTruncated { .. }
+            | Command::Reseed { .. }
+            | Command::FailTask { .. }
+    )
 }
 
 impl Run {
@@ -120,18 +136,18 @@ impl Run {
     /// is wiped or the user raises its matchIndex. Any disabled rule or extension is assumed to allow that. Only such a
     /// run can tell Raft's revisions apart.
     pub(super) fn can_lose_entries(&self) -> bool {
-        let planned_actions = self.plans.iter().map(|plan| plan.command);
-        let mut actions = self.commands.iter().map(|placed| placed.command).chain(planned_actions);
+        let planned_commands = self.plans.iter().map(|plan| plan.command);
+        let mut commands = self.commands.iter().map(|placed| placed.command).chain(planned_commands);
+        let loses_entries = |command| {
+            matches!(
+                command,
+                Command::Restart { is_wiped: true, .. }
+                    | Command::Edit { edit: StateEdit::Progress { match_index: 1.., .. }, .. }
+            )
+        };
         !self.protocol.switched_off().is_empty()
             || self.extensions != Extensions::default()
-            || actions.any(|action| {
-                let Some(command) = action.as_command() else { return true };
-                matches!(
-                    command,
-                    Command::Restart { is_wiped: true, .. }
-                        | Command::Edit { edit: StateEdit::Progress { match_index: 1.., .. }, .. }
-                )
-            })
+            || commands.any(|command| loses_entries(command) || is_extension(command))
     }
 
     /// Selects the rules for a file that names no revision. They are usually left `Unspecified`, so that the replay can
@@ -224,7 +240,7 @@ impl Run {
         }
     }
 
-    /// Converts the run to the given protocol, and rewinds it. Each action that [suits any run](Action::suits_any_run)
+    /// Converts the run to the given protocol, and rewinds it. Each action that [suits any run](Command::suits_any_run)
     /// is scheduled for its original time, and the others are dropped.
     #[must_use]
     pub fn under(&self, family: Family) -> Self {

@@ -10,7 +10,7 @@ use crate::raft::kraft::KRaftSettings;
 use crate::raft::{
     BATCH_ENTRIES, ProtocolSettings, REPLICAS_MAX, ReplicaId, ReplicaSet, StateEdit, TASKS_AT_ONCE_MAX, Voters,
 };
-use crate::sim::{Action, CLIENTS_MAX, Command, Durations, EventName, LinkConditions, PPM, client_number};
+use crate::sim::{CLIENTS_MAX, Command, Durations, EventName, LinkConditions, PPM, client_number};
 
 /// The maximum timeout: one hour, which is longer than anyone watches a run.
 const TIMEOUT_MS_MAX: u32 = 3_600_000;
@@ -211,7 +211,23 @@ pub fn validate_command(path: &str, command: &Command, replicas: u8) -> Result<(
         | Command::Pause { replica }
         | Command::Resume { replica }
         | Command::Ask { replica, .. }
-        | Command::Cancel { replica, .. } => check_node("replica", *replica),
+        | Command::Cancel { replica, .. }
+        | Command::FailTask { replica, .. }
+        | Command::TakeBackup { replica }
+        | Command::RestartFromBackup { replica }
+        | Command::RestartTruncated { replica, .. } => check_node("replica", *replica),
+        Command::SetSyncInterval { replica, interval_us } => {
+            check_node("replica", *replica)?;
+            check_duration(&format!("{path}.interval_us"), *interval_us)
+        }
+        Command::SetDurations { replica, durations } => {
+            check_node("replica", *replica)?;
+            check_durations(path, *durations)
+        }
+        Command::StallDisk { replica, duration_us } => {
+            check_node("replica", *replica)?;
+            check_duration(&format!("{path}.duration_us"), *duration_us)
+        }
         Command::ChangeMembers { replica, who, .. } => {
             check_node("replica", *replica)?;
             who.iter().try_for_each(|id| check_node("who", id))
@@ -261,7 +277,7 @@ pub fn validate_command(path: &str, command: &Command, replicas: u8) -> Result<(
             groups.apart().try_for_each(|(id, _)| check_endpoint("groups", id))?;
             check_range(&format!("{path}.groups"), groups.last().into(), 0, GROUP_NUMBER_MAX)
         }
-        Command::Heal | Command::NumberEntries => Ok(()),
+        Command::Heal | Command::NumberEntries | Command::Reseed { .. } => Ok(()),
         Command::SetTimeout { replica, after_us } => {
             check_node("replica", *replica).and(check_delay("after_us", *after_us))
         }
@@ -565,29 +581,6 @@ fn check_durations(path: &str, durations: Durations) -> Result<(), InputError> {
     check_duration(&format!("{path}.snapshot_us"), durations.snapshot_us)
 }
 
-/// Like [`validate_command`], for any action.
-#[deny(clippy::wildcard_enum_match_arm)]
-pub fn validate_action(path: &str, action: &Action, replicas: u8) -> Result<(), InputError> {
-    // The node that the action affects. The nodes of a command are left to `validate_command`.
-    let replica = action.place();
-    if action.as_command().is_none() && replica.0 >= replicas {
-        let message = format!("there is no node {replica}");
-        return Err(InputError::new(Code::NoSuch, format!("{path}.replica"), message));
-    }
-    match action {
-        Action::Command(command) => validate_command(path, command, replicas),
-        Action::SetSyncInterval { interval_us, .. } => check_duration(&format!("{path}.interval_us"), *interval_us),
-        Action::SetDurations { durations, .. } => check_durations(path, *durations),
-        Action::StallDisk { duration_us, .. } => check_duration(&format!("{path}.duration_us"), *duration_us),
-        Action::Reseed { .. }
-        | Action::FailTask { .. }
-        | Action::TakeBackup { .. }
-        | Action::RestartFromBackup { .. }
-        | Action::RestartTruncated { .. } => Ok(()),
-        _ => unreachable!("{action:?} has no validation"),
-    }
-}
-
 impl Run {
     /// Validates a run from an external source.
     ///
@@ -627,7 +620,7 @@ fn check_run(run: &Run) -> Result<(), InputError> {
         check_range(&format!("{path}.tasks"), placed_action.tasks.into(), 0, TASKS_AT_ONCE_MAX.into())?;
         check_range(&format!("{path}.at_us"), placed_action.at_us, 0, AT_US_MAX)?;
         (earliest_step, earliest_us) = (placed_action.step + 1, placed_action.at_us);
-        validate_action(&format!("{path}.command"), &placed_action.command, node_capacity)?;
+        validate_command(&format!("{path}.command"), &placed_action.command, node_capacity)?;
     }
     if run.plans.len() > COMMANDS_MAX {
         return Err(InputError::new(Code::TooMuch, "plans", format!("there are more than {COMMANDS_MAX} items")));
@@ -636,7 +629,7 @@ fn check_run(run: &Run) -> Result<(), InputError> {
     for (index, plan) in run.plans.iter().enumerate() {
         let path = format!("plans[{index}]");
         check_range(&format!("{path}.at_us"), plan.at_us, 0, AT_US_MAX)?;
-        validate_action(&format!("{path}.command"), &plan.command, node_capacity)?;
+        validate_command(&format!("{path}.command"), &plan.command, node_capacity)?;
     }
     Ok(())
 }

@@ -4,7 +4,7 @@
 //! [`Fork`], and the old one is kept. Each such change is an [`Edit`], which can be undone. The operations are in
 //! `branches.rs`.
 use crate::scenario::InputError;
-use crate::sim::{Action, Command, CommandError, History};
+use crate::sim::{Command, CommandError, History};
 use std::rc::Rc;
 
 /// The maximum number of branches in a session.
@@ -28,18 +28,17 @@ pub enum ActError {
     TooManyBranches,
 }
 
-/// Where and why a branch began. `C` is [`Command`] or [`Action`], which includes all commands and some further
-/// operations, such as stalling a disk.
+/// Where and why a branch began.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Fork<C = Command> {
+pub struct Fork {
     /// The id of the parent branch.
     pub from: u32,
     /// The number of steps that the run had taken when the branch began.
     pub step: u64,
     /// The time at which it began, in global microseconds.
     pub at_us: u64,
-    /// The command, or the [`Action`], that began it.
-    pub command: C,
+    /// The command that began it.
+    pub command: Command,
 }
 
 /// The id and the name of a branch, and where it began.
@@ -47,7 +46,7 @@ pub struct Fork<C = Command> {
 pub(super) struct BranchHeader {
     pub(super) id: u32,
     pub(super) name: String,
-    pub(super) fork: Option<Fork<Action>>,
+    pub(super) fork: Option<Fork>,
 }
 
 /// A stored branch, with the time that was displayed when the user left it.
@@ -69,17 +68,8 @@ pub enum Edit {
     Name(u32),
     /// A branch was removed.
     Remove(u32),
-    /// Despite its name, any other edit: [running until a condition holds](super::Session::search), adding a node, or
-    /// an [`Action`] that is not a [`Command`].
-    Search,
-}
-
-impl Edit {
-    /// Describes an action as an edit. `variant` is [`Edit::Act`] if the action was performed, and [`Edit::Plan`] if it
-    /// was scheduled or cancelled.
-    pub(super) fn from_action(action: Action, variant: fn(Command) -> Self) -> Self {
-        action.as_command().map_or(Self::Search, variant)
-    }
+    /// Any other edit, such as [running until a condition holds](super::Session::search), or adding a node.
+    Other,
 }
 
 /// An undo or redo entry: an edit and the state to restore.

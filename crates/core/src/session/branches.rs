@@ -2,7 +2,7 @@
 //!
 //! An action before the end of the recorded history starts a new [branch](super::branch), or version of the run.
 //! The old branch is unchanged, and the new one records where and why it forked. Each edit saves the previous state of
-//! the session, so that it can be undone. [`Edit::Search`] stands for any edit without a variant of its own.
+//! the session, so that it can be undone. [`Edit::Other`] stands for any edit without a variant of its own.
 //!
 //! The *position* counts the steps taken, and the *playhead* is the simulated time on display.
 //!
@@ -14,8 +14,8 @@ use super::Session;
 use super::branch::{
     ActError, BRANCHES_MAX, Branch, BranchHeader, BranchView, Edit, Fork, NAME_BYTES_MAX, UNDO_MAX, UndoState,
 };
-use crate::scenario::{AT_US_MAX, COMMANDS_MAX, Code, InputError, POSITION_MAX, validate_action};
-use crate::sim::{Action, Command, History, Placed, Plan};
+use crate::scenario::{AT_US_MAX, COMMANDS_MAX, Code, InputError, POSITION_MAX, validate_command};
+use crate::sim::{Command, History, Placed, Plan};
 use std::rc::Rc;
 use std::sync::Arc;
 
@@ -64,7 +64,7 @@ impl Session {
     }
 
     /// Stores the current branch as it was before `action`, and continues under a new id.
-    fn start_branch(&mut self, branch: Rc<Branch>, step: u64, at_us: u64, action: Option<Action>) {
+    fn start_branch(&mut self, branch: Rc<Branch>, step: u64, at_us: u64, action: Option<Command>) {
         let parent_id = self.branch_header.id;
         self.other_branches.insert(self.other_branches.partition_point(|branch| branch.header.id < parent_id), branch);
         let fork = action.map(|command| Fork { from: parent_id, step, at_us, command });
@@ -72,21 +72,13 @@ impl Session {
         self.next_branch_id += 1;
     }
 
-    /// [Performs](Self::perform) a command.
-    ///
-    /// # Errors
-    /// [`ActError`] if the command is impossible. The session is then unchanged.
-    pub fn act(&mut self, command: Command) -> Result<(), ActError> {
-        self.perform(command.into())
-    }
-
-    /// Performs an action at the playhead. If there is recorded history after this moment, it is preserved, and the
-    /// action starts a new branch.
+    /// Performs a command at the playhead. If there is recorded history after this moment, it is preserved, and the
+    /// command starts a new branch.
     ///
     /// # Errors
     /// [`ActError`] if the action is impossible. The session is then unchanged.
-    pub fn perform(&mut self, action: Action) -> Result<(), ActError> {
-        validate_action("command", &action, self.sim().capacity())?;
+    pub fn act(&mut self, action: Command) -> Result<(), ActError> {
+        validate_command("command", &action, self.sim().capacity())?;
         let starts_branch = self.has_future();
         if starts_branch && self.other_branches.len() + 1 >= BRANCHES_MAX {
             return Err(ActError::TooManyBranches);
@@ -94,8 +86,8 @@ impl Session {
         let (step, at_us) = (self.position(), self.playhead_us);
         let branch = self.current_branch_state();
         let sim_before = Arc::new(self.sim().clone());
-        self.perform_without_undo(action)?;
-        self.push_undo(Edit::from_action(action, Edit::Act), Rc::clone(&branch));
+        self.act_without_undo(action)?;
+        self.push_undo(Edit::Act(action), Rc::clone(&branch));
         if starts_branch {
             self.start_branch(branch, step, at_us, Some(action));
         }
@@ -106,7 +98,7 @@ impl Session {
     /// Runs a validated command at the playhead and discards the history after it. It does not copy the history, so its
     /// cost does not grow with the number of commands.
     #[doc(hidden)]
-    pub fn perform_without_undo(&mut self, command: impl Into<Action>) -> Result<(), ActError> {
+    pub fn act_without_undo(&mut self, command: Command) -> Result<(), ActError> {
         self.check_capacity("command")?;
         // The user may have stopped within a step, after this many of its executor tasks.
         let (step, tasks_done) = (self.position(), self.sim().tasks_into());
@@ -154,7 +146,7 @@ impl Session {
             .iter()
             .find(|placed_action| placed_action.step >= step)
             .map(|placed_action| placed_action.command);
-        self.push_undo(Edit::Search, Rc::clone(&branch));
+        self.push_undo(Edit::Other, Rc::clone(&branch));
         self.start_branch(branch, step, at_us, first_action);
         self.branch_header.name = name;
         self.history = continuation.history;
@@ -197,13 +189,13 @@ impl Session {
 
     /// Adds an undo entry that returns to this moment.
     pub fn mark_place(&mut self) {
-        self.push_undo(Edit::Search, self.current_branch_state());
+        self.push_undo(Edit::Other, self.current_branch_state());
     }
 
     /// Returns to the [marked place](Self::mark_place), if that is the last edit, and forgets the steps since then.
     #[doc(hidden)]
     pub fn return_to_marked_place(&mut self) {
-        if let Some(undo_state) = self.undo_stack.pop_if(|undo_state| matches!(undo_state.edit, Edit::Search)) {
+        if let Some(undo_state) = self.undo_stack.pop_if(|undo_state| matches!(undo_state.edit, Edit::Other)) {
             self.restore(undo_state);
         }
     }
@@ -212,20 +204,19 @@ impl Session {
     ///
     /// # Errors
     /// [`ActError`] if one of them is impossible. The session is then unchanged.
-    pub fn perform_all(&mut self, actions: &[impl Into<Action> + Copy]) -> Result<(), ActError> {
+    pub fn act_all(&mut self, actions: &[Command]) -> Result<(), ActError> {
         let Some((&first_action, later_actions)) = actions.split_first() else { return Ok(()) };
         self.transaction(|session| {
-            session.perform(first_action.into())?;
+            session.act(first_action.into())?;
             for &action in later_actions {
-                let action = action.into();
-                validate_action("command", &action, session.sim().capacity())?;
+                validate_command("command", &action, session.sim().capacity())?;
                 let sim_before = Arc::new(session.sim().clone());
-                session.perform_without_undo(action)?;
+                session.act_without_undo(action)?;
                 session.before = Some(sim_before);
             }
             // The first action has created the undo entry, but the last one describes it.
             if let (Some(undo_state), Some(&last_action)) = (session.undo_stack.last_mut(), later_actions.last()) {
-                undo_state.edit = Edit::from_action(last_action.into(), Edit::Act);
+                undo_state.edit = Edit::Act(last_action);
             }
             Ok(())
         })
@@ -237,8 +228,8 @@ impl Session {
     /// # Errors
     /// [`ActError`] if the action is invalid, its time has passed, or there are too many branches. The session is then
     /// unchanged.
-    pub fn schedule(&mut self, plan: Plan<Action>) -> Result<(), ActError> {
-        validate_action("plan", &plan.command, self.sim().capacity())?;
+    pub fn schedule(&mut self, plan: Plan) -> Result<(), ActError> {
+        validate_command("plan", &plan.command, self.sim().capacity())?;
         self.check_capacity("plan")?;
         if plan.at_us > AT_US_MAX {
             return Err(InputError::new(Code::Range, "at", format!("the latest time is {AT_US_MAX} µs")).into());
@@ -255,7 +246,7 @@ impl Session {
         }
         let branch = self.current_branch_state();
         self.history.schedule(plan);
-        self.push_undo(Edit::from_action(plan.command, Edit::Plan), Rc::clone(&branch));
+        self.push_undo(Edit::Plan(plan.command), Rc::clone(&branch));
         if starts_branch {
             let (step, at_us) = (self.position(), self.playhead_us);
             self.start_branch(branch, step, at_us, Some(plan.command));
@@ -265,8 +256,8 @@ impl Session {
     }
 
     /// Cancels a scheduled action.
-    pub fn unschedule(&mut self, plan: Plan<Action>) {
-        self.push_undo(Edit::from_action(plan.command, Edit::Plan), self.current_branch_state());
+    pub fn unschedule(&mut self, plan: Plan) {
+        self.push_undo(Edit::Plan(plan.command), self.current_branch_state());
         self.history.unschedule(plan);
     }
 
@@ -349,7 +340,7 @@ impl Session {
     /// The position and the action at which the branch `id` began. Returns `None` for the first branch, and if there is
     /// no such branch.
     #[must_use]
-    pub fn fork_of(&self, id: u32) -> Option<Fork<Action>> {
+    pub fn fork_of(&self, id: u32) -> Option<Fork> {
         let mut headers = self.other_branches.iter().map(|branch| &branch.header).chain([&self.branch_header]);
         headers.find(|header| header.id == id)?.fork
     }
@@ -425,7 +416,7 @@ impl Session {
             .take_while(|(our_action, their_action)| our_action == their_action)
             .count();
         let first_differing_step =
-            |actions: &[Placed<Action>]| actions.get(common_count).map(|placed_action| placed_action.step);
+            |actions: &[Placed]| actions.get(common_count).map(|placed_action| placed_action.step);
         // An action that only one run has is a difference only if the other run has gone past its position.
         match (first_differing_step(our_actions), first_differing_step(their_actions)) {
             (Some(our_step), Some(their_step)) => Some(our_step.min(their_step)),

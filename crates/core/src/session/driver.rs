@@ -88,7 +88,7 @@ impl Driver for Session {
     }
 
     fn apply(&mut self, command: Command) -> bool {
-        self.perform_without_undo(command).is_ok()
+        self.act_without_undo(command).is_ok()
     }
 
     fn step(&mut self) -> bool {

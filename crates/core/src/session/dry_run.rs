@@ -56,7 +56,7 @@ impl DryRun {
 
     fn make_move(&mut self, placed_command: Option<Placed>) -> bool {
         let has_moved = match placed_command {
-            Some(placed_command) => self.sim.apply(placed_command).is_ok(),
+            Some(placed_command) => self.sim.perform(placed_command).is_ok(),
             None => self.sim.step(),
         };
         if has_moved {
@@ -73,7 +73,7 @@ impl Driver for DryRun {
     }
 
     fn apply(&mut self, command: Command) -> bool {
-        self.make_move(Some(Placed::by_hand(self.sim.steps(), self.now_us, command)))
+        self.make_move(Some(Placed::manual(self.sim.steps(), self.now_us, command)))
     }
 
     fn step(&mut self) -> bool {

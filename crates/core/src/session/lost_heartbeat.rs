@@ -49,7 +49,7 @@ impl Session {
     ) -> Option<(u64, HeartbeatObstacle)> {
         let past_actions = &self.actions()[..self.actions().partition_point(|action| action.step < position)];
         let new_actions = past_actions.iter().rev().take_while(|action| action.step + FAULT_AGE_STEPS_MAX > position);
-        let mut commands = new_actions.filter_map(|action| Some((action.step + 1, action.command.as_command()?)));
+        let mut commands = new_actions.filter_map(|action| Some((action.step + 1, action.command)));
         commands.find_map(|(fault_position, command)| {
             let obstacle = match (outcome, command) {
                 (SendOutcome::Cut, Command::Partition { groups }) if groups.are_apart(from, to) => {
@@ -99,7 +99,7 @@ impl Session {
 
     /// The heartbeats that are lost in a step. Those that an action has sent, such as a write, are part of that action.
     fn losses_at(&self, position: u64) -> impl Iterator<Item = Loss> {
-        let events = self.trace_at(position).map(|trace| trace.events).unwrap_or_default();
+        let events = self.trace_at(position).unwrap_or_default();
         let is_action = |event: &TraceEvent| match event.what {
             TraceEventKind::Command(command) => {
                 !matches!(command, Command::RunNow { event: EventName::Delivery { .. } })

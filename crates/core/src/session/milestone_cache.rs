@@ -1,7 +1,7 @@
 //! Caches the [milestones](crate::milestone) of the steps that have been examined, in blocks.
 
 use crate::milestone::{Observation, Reached};
-use crate::sim::{Sim, StepTrace};
+use crate::sim::{Sim, TraceEvent};
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
@@ -26,7 +26,7 @@ impl Block {
         Self { milestones: Vec::new(), end_position: self.end_position, observation: self.observation.clone() }
     }
 
-    pub fn examine(&mut self, sim: &Sim, trace: StepTrace<'_>) {
+    pub fn examine(&mut self, sim: &Sim, trace: &[TraceEvent]) {
         self.end_position += 1;
         let (position, at_us) = (self.end_position, sim.now_us());
         let milestones = self.observation.advance(sim, trace).into_iter();

@@ -22,7 +22,7 @@ impl Session {
         // A copy of a cluster has no trace until it takes a step.
         let is_last_step = end == self.position() && !self.is_open() && !sim.last_step().is_empty();
         match &mut block {
-            Some(block) if is_last_step && block.end_position + 1 == end => block.examine(sim, sim.last_trace()),
+            Some(block) if is_last_step && block.end_position + 1 == end => block.examine(sim, sim.last_step()),
             _ => {
                 let first = block.as_ref().map_or(start, |block| block.end_position + 1);
                 // The steps that have been played after `end` are usually wanted next.
@@ -34,7 +34,7 @@ impl Session {
                         blocks.insert(start, Arc::new(std::mem::replace(block, successor)));
                         start += BLOCK_STEPS;
                     }
-                    block.examine(sim, sim.last_trace());
+                    block.examine(sim, sim.last_step());
                 });
             }
         }
@@ -76,7 +76,7 @@ impl Session {
         }
         let mut found = self.completed_milestones(first, position - 1);
         if let Some(before) = self.after_step(position - 1) {
-            let milestones = Observation::of(&before).advance(self.sim(), self.last_trace()).into_iter();
+            let milestones = Observation::of(&before).advance(self.sim(), self.last_step()).into_iter();
             found.extend(milestones.map(|milestone| Reached { position, at_us: self.sim().now_us(), milestone }));
         }
         found.extend(self.completed_milestones(position + 1, last.min(self.length())));

@@ -61,8 +61,8 @@ use crate::executor::NEVER;
 use crate::raft::{AnyDisk, DiskContents, Log, Payload, ProtocolSettings, Replica, ReplicaId, RoleKind};
 use crate::scenario::{AT_US_MAX, InputError, POSITION_MAX, Run, Start, plain_names};
 use crate::sim::{
-    Action, Command, CommandError, Digests, ExtendedEvent, History, Mark, Placed, Plan, SendOutcome, Sim, SimSettings,
-    StepTrace, TraceEvent, TraceEventKind,
+    Command, CommandError, Digests, History, Mark, Placed, Plan, SendOutcome, Sim, SimSettings, TraceEvent,
+    TraceEventKind,
 };
 use branch::{Branch, UndoState};
 use recent::RecentTraces;
@@ -92,8 +92,6 @@ pub struct Session {
     playhead_us: u64,
     lost_flights: Vec<LostFlight>,
     last_trace: Vec<TraceEvent>,
-    /// The rest of the last trace: the events for which [`TraceEvent`] has no variant.
-    last_extended_events: Vec<ExtendedEvent>,
     recent_traces: RecentTraces,
     milestone_cache: milestone_cache::MilestoneCache,
     pub(crate) twins: twins::Twins,
@@ -188,7 +186,6 @@ impl Session {
             playhead_us,
             lost_flights: Vec::new(),
             last_trace: Vec::new(),
-            last_extended_events: Vec::new(),
             recent_traces: RecentTraces::default(),
             milestone_cache: milestone_cache::MilestoneCache::default(),
             twins: twins::Twins::default(),
@@ -291,38 +288,25 @@ impl Session {
 
     /// The retained traces of the steps around the current position, each with the position after its step. Later steps
     /// are included if they have already been played.
-    pub fn recent(&self) -> impl DoubleEndedIterator<Item = (u64, &[TraceEvent])> {
-        self.traces().map(|(step, trace)| (step, trace.events))
-    }
-
-    /// Like [`recent`](Self::recent), with the [extended events](ExtendedEvent).
-    #[doc(hidden)]
-    pub fn traces(&self) -> impl DoubleEndedIterator<Item = (u64, StepTrace<'_>)> {
+    pub fn traces(&self) -> impl DoubleEndedIterator<Item = (u64, &[TraceEvent])> {
         self.recent_traces.iter().map(|(step, trace)| (step, self.trace_so_far(step).unwrap_or(trace)))
     }
 
     /// The trace of an open step. If the user has gone back into it, the retained trace has tasks that are yet to run.
-    fn trace_so_far(&self, step: u64) -> Option<StepTrace<'_>> {
-        (self.is_open() && step == self.begun()).then(|| self.last_trace())
+    fn trace_so_far(&self, step: u64) -> Option<&[TraceEvent]> {
+        (self.is_open() && step == self.begun()).then(|| self.last_step())
     }
 
     /// The trace of the step that ends at a position, if it is retained.
     #[doc(hidden)]
-    pub fn trace_at(&self, step: u64) -> Option<StepTrace<'_>> {
+    pub fn trace_at(&self, step: u64) -> Option<&[TraceEvent]> {
         self.trace_so_far(step).or_else(|| self.recent_traces.get(step))
-    }
-
-    /// Like [`last_step`](Self::last_step), with the [extended events](ExtendedEvent).
-    #[doc(hidden)]
-    #[must_use]
-    pub fn last_trace(&self) -> StepTrace<'_> {
-        StepTrace::new(&self.last_trace, &self.last_extended_events)
     }
 
     /// The messages in the retained traces that were sent up to the current position, in order.
     pub fn sent(&self) -> impl Iterator<Item = &TraceEvent> {
         let position = self.begun();
-        let past_steps = self.recent().take_while(move |&(step, _)| step <= position);
+        let past_steps = self.traces().take_while(move |&(step, _)| step <= position);
         past_steps.flat_map(|(_, trace)| trace).filter(|event| matches!(event.what, TraceEventKind::Sent { .. }))
     }
 
@@ -342,19 +326,13 @@ impl Session {
 
     /// Replays the recorded steps from `first_step` to `last_step`, and passes the trace of each to `visitor`. A step
     /// is identified by the position after it. The session's position does not change.
-    pub fn visit(&self, first_step: u64, last_step: u64, visitor: &mut dyn FnMut(u64, &[TraceEvent])) {
-        self.visit_traces(first_step, last_step, &mut |step, trace| visitor(step, trace.events));
-    }
-
-    /// Like [`visit`](Self::visit), with the [extended events](ExtendedEvent).
-    #[doc(hidden)]
-    pub fn visit_traces(&self, first_step: u64, last_step: u64, visitor: &mut dyn FnMut(u64, StepTrace<'_>)) {
+    pub fn visit_traces(&self, first_step: u64, last_step: u64, visitor: &mut dyn FnMut(u64, &[TraceEvent])) {
         let last_step = last_step.min(self.length());
-        self.history.visit(first_step.max(1), last_step, |sim, _| visitor(sim.steps(), sim.last_trace()));
+        self.history.visit(first_step.max(1), last_step, |sim, _| visitor(sim.steps(), sim.last_step()));
     }
 
-    /// Like [`visit`](Self::visit), with the cluster after each step. Position 0 is the start.
-    #[doc(hidden)]
+    /// Replays the recorded steps from `first_step` to `last_step`, and passes the trace of each to `visitor`. A step
+    /// is identified by the position after it. The session's position does not change.
     pub fn visit_states(&self, first_step: u64, last_step: u64, visitor: &mut dyn FnMut(&Sim)) {
         self.history.visit(first_step, last_step.min(self.length()), |sim, _| visitor(sim));
     }
@@ -365,19 +343,19 @@ impl Session {
 
     /// The actions of the whole run in order, including those after the current position.
     #[must_use]
-    pub fn actions(&self) -> &[Placed<Action>] {
+    pub fn actions(&self) -> &[Placed] {
         self.history.actions()
     }
 
     /// The scheduled actions that are still waiting, ordered by time.
     #[must_use]
-    pub fn scheduled(&self) -> &[Plan<Action>] {
+    pub fn scheduled(&self) -> &[Plan] {
         // Leave out those that the playhead has passed although they could not be performed. `skipped` lists them.
         &self.history.scheduled()[self.history.about_to_skip(self.playhead_us).count()..]
     }
 
     /// The scheduled actions that the cluster rejected, with their errors.
-    pub fn skipped(&self) -> impl Iterator<Item = (Plan<Action>, CommandError)> {
+    pub fn skipped(&self) -> impl Iterator<Item = (Plan, CommandError)> {
         self.history.skipped().chain(self.history.about_to_skip(self.playhead_us))
     }
 
@@ -397,7 +375,7 @@ impl Session {
     /// The actions up to the current position.
     #[doc(hidden)]
     #[must_use]
-    pub fn past_actions(&self) -> &[Placed<Action>] {
+    pub fn past_actions(&self) -> &[Placed] {
         &self.actions()[..self.actions().partition_point(|action| action.step < self.position())]
     }
 
@@ -493,16 +471,14 @@ impl Session {
     }
 
     fn copy_last_trace(&mut self) {
-        let trace = self.history.now().last_trace();
-        trace.events.clone_into(&mut self.last_trace);
-        trace.extended.clone_into(&mut self.last_extended_events);
+        self.history.now().last_step().clone_into(&mut self.last_trace);
     }
 
     /// Retains the trace of the last step for display.
     fn retain_last_trace(&mut self) {
         self.copy_last_trace();
         collect_lost(&mut self.lost_flights, &self.last_trace);
-        self.recent_traces.put(self.begun(), self.history.now().last_trace());
+        self.recent_traces.put(self.begun(), self.history.now().last_step());
     }
 
     /// Seeks to a position.
@@ -540,7 +516,7 @@ impl Session {
             .iter()
             .filter(|&(step, _)| step + LOST_MESSAGE_WINDOW_STEPS > position && step <= position);
         for (_, trace) in nearby_traces {
-            collect_lost(&mut self.lost_flights, trace.events);
+            collect_lost(&mut self.lost_flights, trace);
         }
         self.copy_last_trace();
         self.lost_flights.retain(|flight| flight.at_us > now_us);
@@ -565,7 +541,7 @@ impl Session {
                 previous_sim = Some(Arc::new(sim.clone()));
             }
             if step > 0 {
-                recent_traces.put(step, sim.last_trace());
+                recent_traces.put(step, sim.last_step());
             }
         });
         self.recent_traces = recent_traces;

@@ -7,8 +7,8 @@
 //! Both replays follow the rules as corrected in 1.0. Once these make the run diverge, commands keep their times. A
 //! command that has become impossible is kept as a scheduled [`Plan`], which the cluster will skip.
 
-use crate::scenario::{POSITION_MAX, Run};
-use crate::sim::{Action, Command, EventName, Extensions, Placed, Plan, Sim, SimSettings};
+use crate::scenario::{POSITION_MAX, Run, is_extension};
+use crate::sim::{Command, EventName, Extensions, Placed, Plan, Sim, SimSettings};
 
 /// How many more events than recorded may be replayed to reach the time of a command.
 const DRIFT_MAX: u64 = 100_000;
@@ -21,8 +21,6 @@ pub(super) struct Migration {
     preview_sim: Sim,
     /// The same replay with the current ones.
     current_sim: Sim,
-    /// The commands of `source_run`, each with its position and time.
-    recorded_commands: Vec<Placed>,
     /// The renumbered commands that have been applied.
     migrated_commands: Vec<Placed>,
     /// The commands that have become impossible.
@@ -41,14 +39,13 @@ impl Migration {
         // The preview had no extensions, such as slow disks, and stored a byte of the digest (`check`) with each
         // command.
         if source_run.extensions != Extensions::default()
-            || source_run.commands.iter().any(|placed| placed.check.is_none())
+            || source_run.commands.iter().any(|placed| placed.check.is_none() || is_extension(placed.command))
         {
             return None;
         }
         Some(Self {
             preview_sim: Sim::with_preview_names(settings.clone())?,
             current_sim: Sim::with_extensions(settings, Extensions::default()),
-            recorded_commands: source_run.commands.iter().map(Placed::as_command).collect::<Option<_>>()?,
             source_run: source_run.clone(),
             migrated_commands: Vec::new(),
             skipped_commands: Vec::new(),
@@ -83,7 +80,7 @@ impl Migration {
             self.is_moment_verified = self.source_run.digest == Some(opening_sim.short_digest());
         }
         // After the last command, continue to the position at which the run opens.
-        let Some(&placed) = self.recorded_commands.get(self.positions.len()) else {
+        let Some(&placed) = self.source_run.commands.get(self.positions.len()) else {
             return self.steps() < self.replayed_position(self.source_run.position)
                 && self.preview_sim.step()
                 && self.current_sim.step();
@@ -114,7 +111,7 @@ impl Migration {
             ..preview_command
         };
         let is_applied =
-            self.preview_sim.apply(preview_command).is_ok() && self.current_sim.apply(current_command).is_ok();
+            self.preview_sim.perform(preview_command).is_ok() && self.current_sim.perform(current_command).is_ok();
         if is_applied {
             self.migrated_commands.push(current_command);
         } else {
@@ -169,8 +166,8 @@ impl Migration {
         for chapter in &mut run.chapters {
             chapter.position = self.replayed_position(chapter.position);
         }
-        run.commands = self.migrated_commands.into_iter().map(Into::into).collect();
-        run.plans.extend(self.skipped_commands.into_iter().map(Plan::<Action>::from));
+        run.commands = self.migrated_commands;
+        run.plans.extend(self.skipped_commands);
         run
     }
 }

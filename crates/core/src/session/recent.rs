@@ -1,7 +1,6 @@
-//! Retains the [traces](StepTrace) of the steps around the current position, so that the page can show what happened in
+//! Retains the traces of the steps around the current position, so that the page can show what happened in
 //! them without replaying the run.
-use crate::sim::{ExtendedEvent, StepTrace, TraceEvent};
-use std::collections::BTreeMap;
+use crate::sim::TraceEvent;
 
 /// The number of trace events to retain. At twice this number, the oldest steps are dropped until at most this many
 /// remain.
@@ -13,15 +12,12 @@ pub(super) struct RecentTraces {
     events: Vec<TraceEvent>,
     /// For each step, its number (the position of the run after it) and the index of its first event in `events`.
     step_starts: Vec<(u64, usize)>,
-    /// The second part of each trace, by position: the events for which [`TraceEvent`] has no variant. Few steps have
-    /// any.
-    extended_events: BTreeMap<u64, Vec<ExtendedEvent>>,
 }
 
 impl RecentTraces {
     /// Stores the trace of a step, which may be incomplete. A step before the last stored one is already known, and is
     /// ignored.
-    pub(super) fn put(&mut self, step: u64, trace: StepTrace<'_>) {
+    pub(super) fn put(&mut self, step: u64, trace: &[TraceEvent]) {
         match self.step_starts.last() {
             Some(&(last_step, _)) if step < last_step => return,
             // The user is going through this step task by task, or has interrupted it with an action. The new trace
@@ -29,12 +25,8 @@ impl RecentTraces {
             Some(&(last_step, first_event_index)) if step == last_step => {
                 self.step_starts.pop();
                 self.events.truncate(first_event_index);
-                self.extended_events.remove(&step);
             }
             _ => {}
-        }
-        if !trace.extended.is_empty() {
-            self.extended_events.insert(step, trace.extended.to_vec());
         }
         if self.events.len() >= 2 * TRACE_EVENTS_MAX {
             let dropped_step_count = self
@@ -45,15 +37,13 @@ impl RecentTraces {
                 .get(dropped_step_count)
                 .map_or(self.events.len(), |&(_, first_event_index)| first_event_index);
             self.step_starts.drain(..dropped_step_count);
-            self.extended_events =
-                self.extended_events.split_off(&self.step_starts.first().map_or(step, |&(first_step, _)| first_step));
             self.events.drain(..dropped_event_count);
             for (_, first_event_index) in &mut self.step_starts {
                 *first_event_index -= dropped_event_count;
             }
         }
         self.step_starts.push((step, self.events.len()));
-        self.events.extend_from_slice(trace.events);
+        self.events.extend_from_slice(trace);
     }
 
     /// Whether the traces of all steps after `from` and up to `to` are retained.
@@ -70,27 +60,20 @@ impl RecentTraces {
             self.events.truncate(first_event_index);
         }
         self.step_starts.truncate(kept_count);
-        self.extended_events.retain(|&stored_step, _| stored_step <= step);
     }
 
-    fn nth(&self, index: usize) -> (u64, StepTrace<'_>) {
+    fn nth(&self, index: usize) -> (u64, &[TraceEvent]) {
         let (step, first_event_index) = self.step_starts[index];
         let end_index = self.step_starts.get(index + 1).map_or(self.events.len(), |&(_, next_start)| next_start);
-        (
-            step,
-            StepTrace::new(
-                &self.events[first_event_index..end_index],
-                self.extended_events.get(&step).map_or(&[], Vec::as_slice),
-            ),
-        )
+        (step, &self.events[first_event_index..end_index])
     }
 
-    pub(super) fn get(&self, step: u64) -> Option<StepTrace<'_>> {
+    pub(super) fn get(&self, step: u64) -> Option<&[TraceEvent]> {
         let (_, trace) = self.nth(self.step_starts.binary_search_by_key(&step, |&(step, _)| step).ok()?);
         Some(trace)
     }
 
-    pub(super) fn iter(&self) -> impl DoubleEndedIterator<Item = (u64, StepTrace<'_>)> {
+    pub(super) fn iter(&self) -> impl DoubleEndedIterator<Item = (u64, &[TraceEvent])> {
         (0..self.step_starts.len()).map(|index| self.nth(index))
     }
 }

@@ -25,7 +25,7 @@ impl Session {
         self.act(Command::Restart { replica, is_wiped: false })?;
         // The undo entry should not call this a restart. `Search` stands for any edit without a variant of its own.
         if let Some(undo_state) = self.undo_stack.last_mut() {
-            undo_state.edit = Edit::Search;
+            undo_state.edit = Edit::Other;
         }
         Ok(replica)
     }

@@ -4,7 +4,7 @@
 use super::Session;
 use super::branch::{Branch, BranchHeader, Fork};
 use crate::scenario::Run;
-use crate::sim::{Action, History};
+use crate::sim::History;
 use std::iter;
 use std::rc::Rc;
 
@@ -15,7 +15,7 @@ pub struct SavedBranch {
     #[doc(hidden)]
     pub name: String,
     #[doc(hidden)]
-    pub fork: Option<Fork<Action>>,
+    pub fork: Option<Fork>,
     /// The furthest position reached, which may be after the run's position.
     pub length: u64,
     pub run: Run,

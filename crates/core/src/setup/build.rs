@@ -138,7 +138,7 @@ fn role_commands(state: &State) -> Vec<Command> {
 }
 
 fn apply(session: &mut Session, commands: impl IntoIterator<Item = Command>) -> Result<(), Finding> {
-    let result = commands.into_iter().try_for_each(|command| session.perform_without_undo(command));
+    let result = commands.into_iter().try_for_each(|command| session.act_without_undo(command));
     result
         .map_err(|error| Problem::Invalid(InputError::new(Code::CannotBeDone, "rows", error.to_string())).at(Cell::All))
 }

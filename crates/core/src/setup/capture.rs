@@ -10,7 +10,7 @@ use crate::raft::{Family, Payload, Replica, ReplicaId, RoleKind};
 use crate::scenario::Run;
 use crate::scenario::number::format_decimal;
 use crate::session::Session;
-use crate::sim::{Action, Command, LinkConditions, Placed, Sim};
+use crate::sim::{Command, LinkConditions, Placed, Sim};
 
 impl Table {
     /// The state at the current moment. Messages in flight, clients and the content of entries are not part of it.
@@ -20,7 +20,7 @@ impl Table {
         let mut past_actions =
             session.actions().iter().rev().filter(|placed_action| placed_action.step < session.position());
         let link_conditions = past_actions.find_map(|placed_action| match placed_action.command {
-            Action::Command(Command::SetLink { link: None, conditions }) => Some(conditions),
+            Command::SetLink { link: None, conditions } => Some(conditions),
             _ => None,
         });
         let link_conditions = link_conditions.unwrap_or(session.base().links);
@@ -78,8 +78,8 @@ fn has_changed_membership(sim: &Sim) -> bool {
 /// The commands at the start of a run that may stem from a state table. A table sets up its faults first, and then
 /// timers and roles, so a fault after those ends the list.
 fn setup_commands(session: &Session) -> impl Iterator<Item = Command> {
-    (0..).zip(session.actions()).scan(false, |is_past_faults, (step, placed_action): (u64, &Placed<Action>)| {
-        let command = placed_action.command.as_command()?;
+    (0..).zip(session.actions()).scan(false, |is_past_faults, (step, placed_action): (u64, &Placed)| {
+        let command = placed_action.command;
         match command {
             Command::SetTimeout { .. } | Command::Edit { .. } => *is_past_faults = true,
             Command::NumberEntries

@@ -163,7 +163,7 @@ impl ChallengeSpec {
     }
 }
 
-fn with_plans(cluster: &Run, plans: &[Plan<raftwerk::sim::Action>]) -> Run {
+fn with_plans(cluster: &Run, plans: &[Plan]) -> Run {
     let mut run = cluster.clone();
     run.plans = plans.to_vec();
     run

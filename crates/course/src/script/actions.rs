@@ -7,7 +7,7 @@ use super::{Claim, Script, claim};
 use crate::nodes::{id, ids};
 use crate::steps::Step;
 use raftwerk::raft::{MemberChange, RoleKind, Timer, TimerKind};
-use raftwerk::sim::{Action, ClientOptions, Command, EventName, FlightName, Writes};
+use raftwerk::sim::{ClientOptions, Command, EventName, FlightName, Writes};
 
 impl Script {
     pub fn act(&mut self, command: Command) {
@@ -21,7 +21,7 @@ impl Script {
                 self.wait_ms(ms);
             }
             let actions = step.actions(self.session.sim());
-            self.session.perform_all(&actions).map_err(|error| format!("{step:?}: {error}"))?;
+            self.session.act_all(&actions).map_err(|error| format!("{step:?}: {error}"))?;
         }
         Ok(())
     }
@@ -69,7 +69,7 @@ impl Script {
         let task_number =
             queue.first().and_then(|&(_, task_number, _)| task_number.try_into().ok()).ok_or("it has a task")?;
         self.session
-            .perform(Action::FailTask { replica: id(node), number: task_number })
+            .act(Command::FailTask { replica: id(node), number: task_number })
             .map_err(|error| error.to_string())?;
         claim(self.session.sim().fault(id(node)).is_some(), "the node stops with a fault")
     }

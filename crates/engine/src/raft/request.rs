@@ -36,6 +36,8 @@ pub enum Fault {
     TaskLoop,
     /// The executor rejected a task that the replica needs in order to make progress.
     ExecutorFull,
+    /// A task ended with an exception, because the user [made it fail](crate::sim::Command::FailTask).
+    TaskFailed,
 }
 
 /// A request from the application to its replica, as opposed to an RPC between replicas.

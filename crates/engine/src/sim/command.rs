@@ -8,7 +8,7 @@
 //! An *epoch* is Raft's term. The [`sim`](crate::sim#terms) module defines the other terms.
 
 use super::clients::{CLIENTS_MAX, ClientOptions, ClientTimer, WAITING_MAX, client_id, client_number};
-use super::settings::LinkConditions;
+use super::settings::{Durations, LinkConditions};
 use crate::raft::{Encoder, MemberChange, REPLICAS_MAX, ReplicaId, ReplicaSet, StateEdit, StateMachineRequest, Timer};
 
 /// Identifies a message that has been sent and has not arrived: (sender, receiver, sequence number on their link,
@@ -118,8 +118,7 @@ impl Groups {
     }
 }
 
-/// A user's intervention in a run. [`Action`](super::Action) wraps these commands and adds others, mostly for disk
-/// faults.
+/// A user's intervention in a run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Command {
     /// Stops a replica immediately. Its volatile state is lost.
@@ -284,6 +283,28 @@ pub enum Command {
     /// offset also have different values. This is part of setting up a custom starting state, and is valid only before
     /// anything else has happened in the run.
     NumberEntries,
+    /// Syncs a node's disk, and sets its [sync interval](super::DiskSettings::sync_interval_us) from now on.
+    SetSyncInterval { replica: ReplicaId, interval_us: u32 },
+    /// Sets how long a node takes to sync its disk, apply an entry and write a snapshot. Operations in progress are
+    /// affected too.
+    SetDurations { replica: ReplicaId, durations: Durations },
+    /// Stalls a node's disk: no sync or snapshot completes for the next `duration_us`. The new stall replaces any
+    /// current one, so a duration of 0 ends a stall.
+    StallDisk { replica: ReplicaId, duration_us: u32 },
+    /// Saves a copy of a node's disk, which replaces its previous backup.
+    TakeBackup { replica: ReplicaId },
+    /// Replaces a stopped node's disk with its backup, and restarts the node. Without a backup, the node stays down.
+    RestartFromBackup { replica: ReplicaId },
+    /// Simulates a damaged log: deletes a stopped node's entry at `offset`, the entries that were appended in the same
+    /// batch and all later ones, and restarts the node. If its log has no such entry after its latest snapshot, the
+    /// node stays down.
+    RestartTruncated { replica: ReplicaId, offset: u32 },
+    /// Switches to a new random seed, so that the run continues differently from here. Messages in flight get new
+    /// arrival times, but running timers keep their deadlines.
+    Reseed { seed: u32 },
+    /// Runs the node's queued task `number` now, and makes that task end with the fatal error
+    /// [`Fault::TaskFailed`](crate::raft::Fault::TaskFailed), which stops the node.
+    FailTask { replica: ReplicaId, number: u32 },
 }
 
 impl EventName {
@@ -328,8 +349,23 @@ impl Command {
         )
     }
 
+    /// Whether the command changes the speed or the contents of a node's disk, or backs it up.
+    #[must_use]
+    pub const fn concerns_disk(&self) -> bool {
+        matches!(
+            self,
+            Self::SetSyncInterval { .. }
+                | Self::SetDurations { .. }
+                | Self::StallDisk { .. }
+                | Self::TakeBackup { .. }
+                | Self::RestartFromBackup { .. }
+                | Self::RestartTruncated { .. }
+        )
+    }
+
     /// Whether the command injects or repairs a fault. Such a command gets a [`Mark`](super::Mark). Of the commands
-    /// that refer to one particular message, timer or task, only [`Drop`](Self::Drop) counts.
+    /// that refer to one particular message, timer or task, only [`Drop`](Self::Drop) and
+    /// [`FailTask`](Self::FailTask) count.
     #[must_use]
     pub const fn is_fault(&self) -> bool {
         match self {
@@ -343,7 +379,13 @@ impl Command {
             | Self::Heal
             | Self::SetCut { .. }
             | Self::SetLink { .. }
-            | Self::Drop { .. } => true,
+            | Self::Drop { .. }
+            | Self::SetSyncInterval { .. }
+            | Self::SetDurations { .. }
+            | Self::StallDisk { .. }
+            | Self::RestartFromBackup { .. }
+            | Self::RestartTruncated { .. }
+            | Self::FailTask { .. } => true,
             Self::Append { .. }
             | Self::Resign { .. }
             | Self::ChangeMembers { .. }
@@ -365,18 +407,25 @@ impl Command {
             | Self::AddClient { .. }
             | Self::ClientRequest { .. }
             | Self::ClientRead { .. }
-            | Self::SetRate { .. } => false,
+            | Self::SetRate { .. }
+            | Self::TakeBackup { .. }
+            | Self::Reseed { .. } => false,
         }
     }
 
     /// Whether the command can be copied to a run of the other protocol (Raft or KRaft), to compare the two. This holds
-    /// for appends, for adding clients and making them write, and for the [faults](Self::is_fault) that do not refer to
-    /// a particular message.
+    /// for appends, for adding clients and making them write, for backups and new seeds, and for the
+    /// [faults](Self::is_fault) that do not refer to a particular message or task.
     #[must_use]
     pub const fn suits_any_run(&self) -> bool {
         match self {
-            Self::Drop { .. } => false,
-            Self::Append { .. } | Self::AddClient { .. } | Self::ClientRequest { .. } | Self::SetRate { .. } => true,
+            Self::Drop { .. } | Self::FailTask { .. } => false,
+            Self::Append { .. }
+            | Self::TakeBackup { .. }
+            | Self::Reseed { .. }
+            | Self::AddClient { .. }
+            | Self::ClientRequest { .. }
+            | Self::SetRate { .. } => true,
             other => other.is_fault(),
         }
     }
@@ -401,7 +450,14 @@ impl Command {
             | Self::Resume { replica }
             | Self::SetTimeout { replica, .. }
             | Self::Edit { replica, .. }
-            | Self::SetClock { replica, .. } => replica,
+            | Self::SetClock { replica, .. }
+            | Self::SetSyncInterval { replica, .. }
+            | Self::SetDurations { replica, .. }
+            | Self::StallDisk { replica, .. }
+            | Self::TakeBackup { replica }
+            | Self::RestartFromBackup { replica }
+            | Self::RestartTruncated { replica, .. }
+            | Self::FailTask { replica, .. } => replica,
             Self::RunNow { event } | Self::PushBack { event, .. } => event.place(),
             Self::Drop { from, .. }
             | Self::SetHeld { from, .. }
@@ -418,23 +474,24 @@ impl Command {
             | Self::Partition { .. }
             | Self::Heal
             | Self::NumberEntries
+            | Self::Reseed { .. }
             | Self::AddClient { .. } => ReplicaId(0),
         }
     }
 }
 
-/// A command, or an [`Action`](super::Action), with the exact point in a run at which it is executed.
+/// An *action*: a command, with the exact point in a run at which it is executed.
 ///
 /// The time alone is not enough, because several [steps](crate::sim#terms) can happen at one instant.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Placed<C = Command> {
+pub struct Placed {
     /// The number of steps completed before the command.
     pub step: u64,
     /// If the command interrupts a step, the number of that step's tasks that have run; otherwise 0.
     pub tasks: u32,
     /// The simulated time, in global microseconds.
     pub at_us: u64,
-    pub command: C,
+    pub command: Command,
     /// Whether the command came from a [`Plan`], rather than being issued directly by the user.
     pub is_planned: bool,
     /// The [check byte](super::Sim::check_byte), one byte of the run's hash, as it was immediately after the command. A
@@ -445,18 +502,17 @@ pub struct Placed<C = Command> {
 impl Placed {
     /// A command that the user issues directly, at `at_us`, after `step` completed steps.
     #[must_use]
-    pub const fn by_hand(step: u64, at_us: u64, command: Command) -> Self {
+    pub const fn manual(step: u64, at_us: u64, command: Command) -> Self {
         Self { step, tasks: 0, at_us, command, is_planned: false, check: None }
     }
 }
 
-/// A command, or an [`Action`](super::Action), that is scheduled for a simulated time. It runs before any event that is
-/// due at the same time.
+/// A command that is scheduled for a simulated time. It runs before any event that is due at the same time.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Plan<C = Command> {
+pub struct Plan {
     /// In global microseconds.
     pub at_us: u64,
-    pub command: C,
+    pub command: Command,
 }
 
 /// Why a command cannot be executed in the current state.

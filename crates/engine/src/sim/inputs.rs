@@ -8,9 +8,8 @@
 
 use super::clients::client_number;
 use super::command::{Command, EventName};
-use super::extended_trace::{Extended, ExtendedEvent, MessageInTask, StepTrace};
-use super::trace::{TraceEvent, TraceEventKind};
-use crate::raft::{AnyNote, ReplicaId, TaskKind};
+use super::trace::{MessageInTask, TraceEvent, TraceEventKind, notes_of};
+use crate::raft::{ReplicaId, TaskKind};
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum InputSource {
@@ -31,9 +30,8 @@ pub struct Input {
     pub source: InputSource,
     /// Whether the step is named after this input. The others happened to be due as well.
     pub is_trigger: bool,
+    /// Its trace. The notes on disks concern the whole step, and are at the end of its last input.
     pub events: Vec<TraceEvent>,
-    /// Notes on slow work concern the whole step, and go with its last input.
-    pub(super) extended: Vec<ExtendedEvent>,
     /// The number of stages before this input. A task is one stage, or two if it polls before it handles a message.
     pub(super) first_stage: usize,
     /// Whether it is known to have arrived before the step's trigger.
@@ -41,11 +39,6 @@ pub struct Input {
 }
 
 impl Input {
-    #[must_use]
-    pub fn trace(&self) -> StepTrace<'_> {
-        StepTrace::new(&self.events, &self.extended)
-    }
-
     fn is_empty(&self) -> bool {
         self.source == InputSource::Other && self.events.iter().all(is_task)
     }
@@ -126,15 +119,13 @@ impl Grouping {
         self.add_stage(task, effects);
     }
 
-    fn add_tasks(&mut self, trace: StepTrace<'_>) {
-        for (index, &task) in trace.events.iter().enumerate() {
-            let TraceEventKind::Task { number, kind, queued_for_us } = task.what else { continue };
-            let (earlier, later) = (&trace.events[..index], &trace.events[index + 1..]);
+    fn add_tasks(&mut self, trace: &[TraceEvent]) {
+        for (index, &task) in trace.iter().enumerate() {
+            let TraceEventKind::Task { number, kind, queued_for_us, message: located_message } = task.what else {
+                continue;
+            };
+            let (earlier, later) = (&trace[..index], &trace[index + 1..]);
             let effects = later.split(is_task).next().unwrap_or_default();
-            let located_message = trace.extended.iter().find_map(|event| match event.kind {
-                Extended::Message(message) if message.task == number => Some(message),
-                _ => None,
-            });
             let source = match (located_message, kind, earlier.last().and_then(source_of)) {
                 (Some(MessageInTask { from, .. }), ..)
                 | (_, TaskKind::Message(from), _)
@@ -148,7 +139,7 @@ impl Grouping {
             let halves =
                 located_message.filter(|message| message.follows_poll).map(|message| split_task(effects, message));
             if let Some((poll_effects, _)) = &halves {
-                let what = TraceEventKind::Task { number, kind: TaskKind::PollState, queued_for_us };
+                let what = TraceEventKind::Task { number, kind: TaskKind::PollState, queued_for_us, message: None };
                 self.add_poll(TraceEvent { what, ..task }, poll_effects);
             }
             let has_waited = located_message.is_some_and(|message| message.has_waited) || later.iter().any(is_trigger);
@@ -158,40 +149,34 @@ impl Grouping {
     }
 }
 
-/// The nodes' own reports in a trace, in order.
-pub fn notes_of(events: &[TraceEvent]) -> impl DoubleEndedIterator<Item = AnyNote> + Clone {
-    events.iter().filter_map(|event| if let TraceEventKind::Note(note) = event.what { Some(note) } else { None })
-}
-
-impl StepTrace<'_> {
-    /// The step's inputs, in the order in which they were handled. There is at least one.
-    #[must_use]
-    pub fn inputs(self) -> Vec<Input> {
-        let mut grouping = Grouping::default();
-        let before_tasks = self.events.iter().take_while(|event| !is_task(event));
-        grouping.current.events.extend(before_tasks.filter(|event| !is_trigger(event)));
-        grouping.add_tasks(self);
-        let trigger = self.events.iter().rfind(|event| is_trigger(event));
-        let is_own = |input: &Input| Some(input.source) == trigger.and_then(source_of) && !input.has_waited;
-        let is_delivery = trigger.is_some_and(|event| matches!(event.what, TraceEventKind::Delivered { .. }));
-        // The delivered message may still be in the queue, for example because an earlier input has started a sync.
-        let is_still_queued =
-            is_delivery && grouping.stage_count > 0 && !grouping.finished.iter().chain([&grouping.current]).any(is_own);
-        if is_still_queued {
-            grouping.begin(InputSource::Other, false);
-        }
-        let Grouping { finished: mut inputs, current, .. } = grouping;
-        let last_index = inputs.len();
-        inputs.push(current);
-        let own_index = if is_still_queued { last_index } else { inputs.iter().rposition(is_own).unwrap_or(0) };
-        inputs[own_index].is_trigger = true;
-        inputs[own_index].events.splice(..0, self.events.iter().copied().filter(is_trigger));
-        let has_failed = self.events.iter().any(|event| matches!(event.what, TraceEventKind::Failed(..)));
-        for &event in self.extended {
-            // An action that makes a task fail is told together with the failure.
-            let is_told_first = matches!(event.kind, Extended::Action(_)) && !has_failed;
-            inputs[if is_told_first { own_index } else { last_index }].extended.push(event);
-        }
-        inputs
+/// A step's inputs, in the order in which they were handled. There is at least one.
+#[must_use]
+pub fn inputs_of(trace: &[TraceEvent]) -> Vec<Input> {
+    let (disk_notes, events): (Vec<TraceEvent>, Vec<TraceEvent>) =
+        trace.iter().partition(|event| matches!(event.what, TraceEventKind::Disk(_)));
+    let mut grouping = Grouping::default();
+    let before_tasks = events.iter().take_while(|event| !is_task(event));
+    grouping.current.events.extend(before_tasks.filter(|event| !is_trigger(event)));
+    grouping.add_tasks(&events);
+    let trigger = events.iter().rfind(|event| is_trigger(event));
+    let is_own = |input: &Input| Some(input.source) == trigger.and_then(source_of) && !input.has_waited;
+    let is_delivery = trigger.is_some_and(|event| matches!(event.what, TraceEventKind::Delivered { .. }));
+    // The delivered message may still be in the queue, for example because an earlier input has started a sync.
+    let is_still_queued =
+        is_delivery && grouping.stage_count > 0 && !grouping.finished.iter().chain([&grouping.current]).any(is_own);
+    if is_still_queued {
+        grouping.begin(InputSource::Other, false);
     }
+    let Grouping { finished: mut inputs, current, .. } = grouping;
+    let last_index = inputs.len();
+    inputs.push(current);
+    let own_index = if is_still_queued { last_index } else { inputs.iter().rposition(is_own).unwrap_or(0) };
+    inputs[own_index].is_trigger = true;
+    // A command that makes a task fail is told together with the failure.
+    let fails_task =
+        trigger.is_some_and(|event| matches!(event.what, TraceEventKind::Command(Command::FailTask { .. })));
+    let told_index = if fails_task { last_index } else { own_index };
+    inputs[told_index].events.splice(..0, events.iter().copied().filter(is_trigger));
+    inputs[last_index].events.extend(disk_notes);
+    inputs
 }

@@ -15,7 +15,8 @@
 //!   unrelated: it is Kafka's name for a node's replica together with its executor.
 //! - An *event* is something that the simulation has scheduled: a message arrives, a timer fires, a task becomes due,
 //!   or work ends.
-//! - An [`Action`] is an intervention by the user, such as crashing a node. Most actions are [`Command`]s.
+//! - A [`Command`] is an intervention by the user, such as crashing a node. An *action* is a command that has its
+//!   [place](Placed) in a run.
 //! - A *step* is one event or action, together with the tasks that it causes on one node at that instant. A step is
 //!   *open* while only some of those tasks have run.
 //! - A *position* is a point in a run: the number of completed steps, and the number of tasks run in the open step.
@@ -33,22 +34,15 @@
 //! | Offset, from 0 | Log index, from 1 |
 //! | High watermark, the offset after the last committed entry | commitIndex |
 //!
-//! # Compatibility
-//!
-//! Some public types, such as [`Command`] and [`SimSettings`], were released without `#[non_exhaustive]`, so a new
-//! variant or field would break their users. Later additions are in companion types: for example, [`Action`] extends
-//! [`Command`], and [`Extensions`] extends [`SimSettings`].
-//!
 //! # Invariants
 //!
 //! A clone of a [`Sim`] behaves exactly like the original. Nothing here reads a real clock, uses external randomness or
 //! depends on the iteration order of a hash map.
 
-mod action;
 mod clients;
 mod cluster;
 mod command;
-mod extended_trace;
+mod disk_note;
 mod fate;
 mod history;
 mod inputs;
@@ -60,9 +54,8 @@ mod settings;
 mod trace;
 mod work;
 
-pub use self::trace::{Mark, MarkKind, TraceEvent, TraceEventKind};
+pub use self::trace::{Mark, MarkKind, MessageInTask, TraceEvent, TraceEventKind, command_of, disk_notes_of, notes_of};
 pub use crate::compat::sim::*;
-pub use action::Action;
 pub use clients::{
     AppendedAt, CLIENTS_MAX, ClientNote, ClientOperation, ClientOptions, ClientRequest, ClientState, ClientTimer,
     NetworkMessage, Outcome, Reply, ReplyStatus, RequestMessage, Tally, WAITING_MAX, Writes, client_id, client_number,
@@ -71,12 +64,11 @@ pub use cluster::{Digests, NextEvent, Sim};
 #[doc(hidden)]
 pub use cluster::{HandledInput, NodeState, SubmittedRead};
 pub use command::{Command, CommandError, EventName, FlightName, Groups, Placed, Plan};
-#[doc(hidden)]
-pub use extended_trace::{Extended, ExtendedEvent, ExtendedNote, MessageInTask, StepTrace};
+pub use disk_note::DiskNote;
 pub use fate::{RequestResult, fate};
 pub use history::History;
 #[doc(hidden)]
-pub use inputs::{Input, InputSource, notes_of};
+pub use inputs::{Input, InputSource, inputs_of};
 pub use invariants::{Property, Violation};
 pub use names::lost_name;
 pub use network::{DeliveryKey, Flight, SendOutcome};

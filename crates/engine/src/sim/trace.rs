@@ -8,6 +8,7 @@
 
 use super::clients::ClientNote;
 use super::command::{Command, EventName};
+use super::disk_note::DiskNote;
 use super::network::SendOutcome;
 use crate::raft::{
     AnyKind, AnyNote, Fault, MessageSummary, ReplicaId, RequestError, RoleKind, ShutdownOutcome, TaskKind,
@@ -38,6 +39,8 @@ pub enum TraceEventKind {
         kind: TaskKind,
         /// How long the task waited in the queue, in microseconds.
         queued_for_us: u64,
+        /// The message that it handled, if the rest of the trace leaves that open.
+        message: Option<MessageInTask>,
     },
     /// The replica rejected a request from the user or a client, such as an append at a node that is not the leader.
     Refused(RequestError),
@@ -45,6 +48,8 @@ pub enum TraceEventKind {
     Call(ClientNote),
     /// The protocol's explanation of a decision.
     Note(AnyNote),
+    /// Something happened to the node's disk or to its slow work.
+    Disk(DiskNote),
     /// A message was sent.
     Sent {
         to: ReplicaId,
@@ -64,16 +69,49 @@ pub enum TraceEventKind {
     Ended(ShutdownOutcome),
 }
 
+/// Locates the handling of a message within a task. It is not needed for a message that is handled as soon as it
+/// arrives.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct MessageInTask {
+    pub(super) from: ReplicaId,
+    /// Whether the message arrived in an earlier step.
+    pub(super) has_waited: bool,
+    /// Whether the task began with a state poll that had an effect.
+    pub(super) follows_poll: bool,
+    /// How many of the task's notes belong to that poll.
+    pub(super) earlier_notes: usize,
+    /// How many of the task's messages to nodes were sent after that poll.
+    pub(super) later_sends: usize,
+}
+
 /// One entry of the trace of a [step](crate::sim#terms).
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct TraceEvent {
     /// In global microseconds.
     pub at_us: u64,
-    /// The replica or client concerned. For [`Began`](TraceEventKind::Began) and for every
-    /// [`Command`](TraceEventKind::Command) it is replica 0; [`Command::place`] gives the node that a command affects.
+    /// The replica or client concerned. For a command, that is its [place](Command::place), and for
+    /// [`Began`](TraceEventKind::Began) it is replica 0.
     pub replica: ReplicaId,
     /// The kind of event, with its details.
     pub what: TraceEventKind,
+}
+
+/// The command that a trace begins with, if the step was the user's.
+#[must_use]
+pub fn command_of(trace: &[TraceEvent]) -> Option<Command> {
+    trace.iter().find_map(|event| if let TraceEventKind::Command(command) = event.what { Some(command) } else { None })
+}
+
+/// The nodes' own reports in a trace, in order.
+pub fn notes_of(trace: &[TraceEvent]) -> impl DoubleEndedIterator<Item = AnyNote> + Clone {
+    trace.iter().filter_map(|event| if let TraceEventKind::Note(note) = event.what { Some(note) } else { None })
+}
+
+/// The notes on disks and slow work in a trace, in order, each with its node.
+pub fn disk_notes_of(trace: &[TraceEvent]) -> impl Iterator<Item = (ReplicaId, DiskNote)> {
+    trace.iter().filter_map(|event| {
+        if let TraceEventKind::Disk(note) = event.what { Some((event.replica, note)) } else { None }
+    })
 }
 
 /// A notable event, such as a new leader, which the user interface shows on its timeline of the run. Unlike traces,

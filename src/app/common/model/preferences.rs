@@ -111,12 +111,7 @@ impl Preferences {
             .map(|code| SystemOverride::ALL.into_iter().find(|system_override| system_override.stored_code() == code));
         let mut next_override = || overrides.next().flatten().unwrap_or_default();
         let (is_dark, reduces_motion) = (next_override(), next_override());
-        Self {
-            is_dark,
-            reduces_motion,
-            is_protocol_view: next_override() == SystemOverride::Yes,
-            is_presenting: false,
-        }
+        Self { is_dark, reduces_motion, is_protocol_view: next_override() == SystemOverride::Yes, is_presenting: false }
     }
 
     /// Applies a change and stores the result.

@@ -24,7 +24,7 @@ pub fn change_at(session: &Session, step: u64, trace: &[TraceEvent]) -> Option<C
 pub fn last_notable_change(session: &Session) -> Option<(u64, Change, &[TraceEvent])> {
     // This includes a step of which only some tasks have run.
     let position = session.begun();
-    let past_steps = session.recent().rev().skip_while(|&(step, _)| step > position);
+    let past_steps = session.traces().rev().skip_while(|&(step, _)| step > position);
     let mut recent_steps = past_steps.take_while(|&(step, _)| step + SEARCHED_STEPS_MAX > position);
     recent_steps.find_map(|(step, trace)| Some((step, change_at(session, step, trace)?, trace)))
 }

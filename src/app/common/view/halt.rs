@@ -13,8 +13,7 @@ pub fn halt_reason(session: &Session, node: ReplicaId) -> Option<String> {
     Some(label!(match (sim.ended(node), sim.fault(node)) {
         (Some(ShutdownOutcome::Completed), _) => "executor-shutdown-completed",
         (Some(ShutdownOutcome::TimedOut), _) => "executor-shutdown-timed-out",
-        // A simulated executor is never full, so this fault means that the user made a task fail.
-        (None, Some(failure)) if failure.fault == Fault::ExecutorFull => "executor-fault-exception",
+        (None, Some(failure)) if failure.fault == Fault::TaskFailed => "executor-fault-exception",
         (None, Some(_)) => "executor-fault",
         (None, None) => "executor-down",
     }))

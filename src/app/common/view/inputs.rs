@@ -1,27 +1,26 @@
 //! Selects the [inputs](Input) of an event that a text mentions. Nearly every event has only one.
 
 use crate::explain::change;
-use crate::sim::{Command, EventName, Input, InputSource, StepTrace, TraceEvent, TraceEventKind};
+use crate::sim::{Command, EventName, Input, InputSource, TraceEvent, TraceEventKind, inputs_of};
 
 /// A callout or the name of a step mentions at most this many inputs. The event's full sentence has them all.
 pub const SHORT_TEXT_INPUTS_MAX: usize = 4;
 
 /// Whether an input has changed a role, a vote, a log or a commit index.
-pub fn is_notable(trace: StepTrace<'_>) -> bool {
-    change(trace.events, /* is_commit */ true).is_some()
+pub fn is_notable(trace: &[TraceEvent]) -> bool {
+    change(trace, /* is_commit */ true).is_some()
 }
 
 /// Omits leftover work that has only sent messages, unless the event did nothing else.
-pub fn told_inputs(trace: StepTrace<'_>) -> Vec<Input> {
+pub fn told_inputs(trace: &[TraceEvent]) -> Vec<Input> {
     let is_told = |input: &Input| {
         let mut kinds = input.events.iter().map(|event| event.what);
         input.source != InputSource::Other
-            || input.trace().action().is_some()
             || !kinds.all(|kind| {
                 matches!(kind, TraceEventKind::Fired { .. } | TraceEventKind::Task { .. } | TraceEventKind::Sent { .. })
             })
     };
-    let mut inputs = trace.inputs();
+    let mut inputs = inputs_of(trace);
     if inputs.len() > 1 {
         inputs.retain(is_told);
     }
@@ -29,18 +28,18 @@ pub fn told_inputs(trace: StepTrace<'_>) -> Vec<Input> {
 }
 
 /// Omits the user's command to deliver a message, so that the delivery reads like any other.
-pub fn as_if_scheduled(trace: StepTrace<'_>) -> StepTrace<'_> {
-    match trace.events.split_first() {
+pub fn as_if_scheduled(trace: &[TraceEvent]) -> &[TraceEvent] {
+    match trace.split_first() {
         Some((first, rest))
             if matches!(first.what, TraceEventKind::Command(Command::RunNow { event: EventName::Delivery { .. } })) =>
         {
-            StepTrace::new(rest, trace.extended)
+            rest
         }
         _ => trace,
     }
 }
 
 /// The first input whose trace contains something. A step that lacks it is not divided, which keeps a search fast.
-pub fn input_that(trace: StepTrace<'_>, contains: impl Fn(&[TraceEvent]) -> bool) -> Option<Input> {
-    contains(trace.events).then(|| trace.inputs())?.into_iter().find(|input| contains(&input.events))
+pub fn input_that(trace: &[TraceEvent], contains: impl Fn(&[TraceEvent]) -> bool) -> Option<Input> {
+    contains(trace).then(|| inputs_of(trace))?.into_iter().find(|input| contains(&input.events))
 }

@@ -16,7 +16,10 @@ fn observed_event(event: &TraceEvent, node: ReplicaId) -> Option<TraceEvent> {
         ) if replica == node => event.what,
         _ if event.replica != node => return None,
         // A *wasted* delivery never reached the node, because it was down.
-        TraceEventKind::Began | TraceEventKind::Command(_) | TraceEventKind::Delivered { is_wasted: true, .. } => {
+        TraceEventKind::Began
+        | TraceEventKind::Command(_)
+        | TraceEventKind::Disk(_)
+        | TraceEventKind::Delivered { is_wasted: true, .. } => {
             return None;
         }
         // Sequence numbers are erased, because a gap would reveal a lost message.
@@ -50,7 +53,7 @@ pub fn previous_event_position(session: &Session, node: ReplicaId) -> u64 {
     let (mut chunk_end, mut event_position) = (session.begun().saturating_sub(1), 0);
     while chunk_end > 0 && event_position == 0 {
         let chunk_start = chunk_end.saturating_sub(STEPS_PER_CHUNK);
-        session.visit(chunk_start + 1, chunk_end, &mut |step, trace| {
+        session.visit_traces(chunk_start + 1, chunk_end, &mut |step, trace| {
             if is_event_of(trace, node) {
                 event_position = step;
             }

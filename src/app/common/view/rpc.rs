@@ -100,14 +100,14 @@ impl MessageNamer {
     /// reply.
     pub(crate) fn since(session: &Session, since_us: u64) -> Self {
         let mut reply_names = BTreeMap::new();
-        let traces = session.recent().rev();
+        let traces = session.traces().rev();
         for (step, trace) in traces.take_while(|(_, trace)| trace.first().is_none_or(|event| event.at_us >= since_us)) {
             for (index, event) in trace.iter().enumerate() {
                 if let TraceEventKind::Sent { to, number, summary, .. } = event.what
                     && summary.verdict != Verdict::REQUEST
                     && matches!(summary.kind.rpc(), Some("Vote" | "RequestVote" | "AppendEntries"))
                 {
-                    let earlier_steps = session.recent().rev().skip_while(|&(earlier, _)| earlier >= step);
+                    let earlier_steps = session.traces().rev().skip_while(|&(earlier, _)| earlier >= step);
                     let earlier_events =
                         earlier_steps.take(REQUEST_SEARCH_STEPS).flat_map(|(_, trace)| trace.iter().rev());
                     let name = (trace[..index].iter().rev().chain(earlier_events))

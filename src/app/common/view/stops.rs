@@ -5,10 +5,10 @@ use super::changes::{SEARCHED_STEPS_MAX, change_at};
 use super::wording::phrases;
 use crate::label;
 use crate::session::Session;
-use crate::sim::{StepTrace, TraceEventKind};
+use crate::sim::{TraceEvent, TraceEventKind};
 
-fn is_eventful(session: &Session, position: u64, trace: StepTrace<'_>) -> bool {
-    change_at(session, position, trace.events).is_some() || session.first_lost_heartbeat(position).is_some()
+fn is_eventful(session: &Session, position: u64, trace: &[TraceEvent]) -> bool {
+    change_at(session, position, trace).is_some() || session.first_lost_heartbeat(position).is_some()
 }
 
 /// Whether the step that ends at a position is a stop.
@@ -18,7 +18,7 @@ pub fn is_stop(session: &Session, position: u64) -> bool {
 }
 
 /// The traces of the steps that are searched, the latest first.
-fn recent_traces(session: &Session) -> impl Iterator<Item = (u64, StepTrace<'_>)> {
+fn recent_traces(session: &Session) -> impl Iterator<Item = (u64, &[TraceEvent])> {
     let present = session.begun();
     let past_traces = session.traces().rev().skip_while(move |&(position, _)| position > present);
     past_traces.take_while(move |&(position, _)| position + SEARCHED_STEPS_MAX > present)
@@ -36,14 +36,12 @@ pub fn last_stop(session: &Session) -> Option<u64> {
 /// For how long there has been neither a stop nor an action, if that is at least the cluster's longest timeout.
 pub fn idle_duration(session: &Session) -> Option<String> {
     let stop = last_stop(session);
-    let is_activity = |&(position, trace): &(u64, StepTrace<'_>)| {
-        Some(position) == stop
-            || trace.action().is_some()
-            || trace.events.iter().any(|event| matches!(event.what, TraceEventKind::Command(_)))
+    let is_activity = |&(position, trace): &(u64, &[TraceEvent])| {
+        Some(position) == stop || trace.iter().any(|event| matches!(event.what, TraceEventKind::Command(_)))
     };
     let last_activity = recent_traces(session).find(is_activity);
     let (_, first_idle_trace) = last_activity.or_else(|| recent_traces(session).last())?;
-    let idle_us = session.playhead_us() - first_idle_trace.at_us()?;
+    let idle_us = session.playhead_us() - first_idle_trace.first()?.at_us;
     let is_beyond_search = last_activity.is_none() && session.begun() > SEARCHED_STEPS_MAX;
     (idle_us >= session.base().protocol.longest_timeout_us())
         .then(|| if is_beyond_search { label!("idle-long") } else { phrases(session).duration(idle_us) })

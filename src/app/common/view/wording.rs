@@ -4,11 +4,11 @@
 use super::answers::{Answerer, Candidacy};
 use super::commit_chance::Chances;
 use super::inputs::told_inputs;
-use crate::explain::{Explanation, Question, QuestionAnswer, Trigger, ask, entry_at, entry_on, explain_step};
+use crate::explain::{Explanation, Question, QuestionAnswer, Trigger, ask, entry_at, entry_on, explain};
 use crate::raft::{Entry, Fault, QUORUM, ReplicaId, RoleKind, TimerKind, Variant};
 use crate::session::{ActError, BRANCHES_MAX, Session};
 use crate::sim::{
-    Action, Command, EventName, MarkKind, StepTrace, TraceEvent, TraceEventKind, Violation, Writes, client_id,
+    Command, EventName, MarkKind, TraceEvent, TraceEventKind, Violation, Writes, client_id, disk_notes_of, inputs_of,
 };
 use crate::text::{Language, Phrases, Sentence, Terminology, current_language, select_language};
 use crate::{label, tr};
@@ -59,16 +59,7 @@ pub fn short_node_name(session: &Session, id: ReplicaId) -> String {
 /// One or two sentences for the explanation of a step.
 #[must_use]
 pub fn sentence(session: &Session, explanation: &Explanation) -> Sentence {
-    forgotten_leadership_sentence(session, explanation)
-        .or_else(|| exception_sentence(explanation))
-        .unwrap_or_else(|| phrases(session).step(explanation))
-}
-
-/// Describes a node that halts because the user made a task fail. [`Fault`] cannot gain a variant, so the engine
-/// reports that as a full executor. The two cannot be confused, because a simulated executor has no capacity limit.
-fn exception_sentence(explanation: &Explanation) -> Option<Sentence> {
-    let (node, Fault::ExecutorFull) = explanation.fault? else { return None };
-    Some(tr!("halt-exception", node = language().who(node)).capital())
+    forgotten_leadership_sentence(session, explanation).unwrap_or_else(|| phrases(session).step(explanation))
 }
 
 /// Describes a node that halts because of a contradictory leader in an epoch in which only it was elected. The message
@@ -83,33 +74,33 @@ fn forgotten_leadership_sentence(session: &Session, explanation: &Explanation) -
 }
 
 /// Describes the request of a client that increments a counter. The command alone would read as an assignment.
-fn increment_sentence(session: &Session, action: &Action) -> Option<Sentence> {
-    let Command::ClientRequest { client, .. } = action.as_command()? else { return None };
+fn increment_sentence(session: &Session, action: &Command) -> Option<Sentence> {
+    let Command::ClientRequest { client, .. } = *action else { return None };
     let is_counter = session.sim().clients().get(usize::from(client))?.options().writes != Writes::Set;
     is_counter.then(|| tr!("command-client-increment", client = language().who(client_id(client))).capital())
 }
 
 /// Describes a request that the client has queued but not yet sent.
-fn queued_request_sentence(command: Command, trace: StepTrace<'_>) -> Option<Sentence> {
+fn queued_request_sentence(command: Command, trace: &[TraceEvent]) -> Option<Sentence> {
     let (Command::ClientRequest { client, .. } | Command::ClientRead { client, .. }) = command else { return None };
-    let is_sent = trace.events.iter().any(|event| matches!(event.what, TraceEventKind::Sent { .. }));
+    let is_sent = trace.iter().any(|event| matches!(event.what, TraceEventKind::Sent { .. }));
     (!is_sent).then(|| tr!("command-client-queued", client = language().who(client_id(client))).capital())
 }
 
 /// Says what an action does in this run.
-pub(crate) fn action_sentence(session: &Session, action: &Action) -> Sentence {
-    increment_sentence(session, action).unwrap_or_else(|| phrases(session).action(action))
+pub(crate) fn action_sentence(session: &Session, action: &Command) -> Sentence {
+    increment_sentence(session, action).unwrap_or_else(|| phrases(session).command(action))
 }
 
 /// Says what happened in a step, input by input. `is_unfinished` means that only some of the step's tasks have run.
 #[doc(hidden)]
-pub fn describe(session: &Session, trace: StepTrace<'_>, is_unfinished: bool) -> Sentence {
+pub fn describe(session: &Session, trace: &[TraceEvent], is_unfinished: bool) -> Sentence {
     let inputs = told_inputs(trace);
     let numbered_inputs = (1..).zip(&inputs);
     in_order(
         session,
         numbered_inputs
-            .map(|(number, input)| describe_input(session, input.trace(), is_unfinished && number == inputs.len())),
+            .map(|(number, input)| describe_input(session, &input.events, is_unfinished && number == inputs.len())),
     )
 }
 
@@ -124,8 +115,8 @@ pub(crate) fn in_order(session: &Session, sentences: impl Iterator<Item = Senten
 
 /// Says what happened because of one input: any action, its effects, and notes on disk work.
 #[doc(hidden)]
-pub fn describe_input(session: &Session, trace: StepTrace<'_>, is_unfinished: bool) -> Sentence {
-    let explanation = explain_step(trace, is_unfinished);
+pub fn describe_input(session: &Session, trace: &[TraceEvent], is_unfinished: bool) -> Sentence {
+    let explanation = explain(trace, is_unfinished);
     if let Trigger::Command(command) = explanation.trigger
         && let Some(sentence) =
             queued_request_sentence(command, trace).or_else(|| increment_sentence(session, &command.into()))
@@ -138,16 +129,14 @@ pub fn describe_input(session: &Session, trace: StepTrace<'_>, is_unfinished: bo
     let has_effects = explanation.why.is_some() || explanation.fault.is_some();
     // If a message has to wait for disk work, or such work ends, only the notes say so. The step's usual sentence
     // would not mention that.
-    let is_described_by_notes = trace.notes().next().is_some()
+    let is_described_by_notes = disk_notes_of(trace).next().is_some()
         && matches!(explanation.trigger, Trigger::Delivery { .. } | Trigger::Task { .. })
         && explanation.calls.is_empty()
         && explanation.refused.is_none();
-    let phrases = step_phrases(session, trace.events);
-    let is_described_otherwise = trace.action().is_some() || is_described_by_notes;
-    let effects_sentence = (has_effects || !is_described_otherwise).then(|| phrases.input(&explanation, trace.events));
-    let effects_sentence = exception_sentence(&explanation).or(effects_sentence);
-    let notes = trace.notes().map(|(id, note)| phrases.extended_note(id, note));
-    phrases.join(trace.action().map(|action| phrases.action(&action)).into_iter().chain(effects_sentence).chain(notes))
+    let phrases = step_phrases(session, trace);
+    let effects_sentence = (has_effects || !is_described_by_notes).then(|| phrases.input(&explanation, trace));
+    let notes = disk_notes_of(trace).map(|(id, note)| phrases.disk_note(id, note));
+    phrases.join(effects_sentence.into_iter().chain(notes))
 }
 
 /// The phrases for the input with this trace, which depend on whether the user forced a timeout. A busy node handles
@@ -163,21 +152,18 @@ pub fn step_phrases(session: &Session, trace: &[TraceEvent]) -> Phrases {
 fn forced_timeout_trace<'a>(session: &'a Session, trace: &[TraceEvent]) -> Option<&'a [TraceEvent]> {
     let role_change_event =
         trace.iter().find(|event| matches!(event.what, TraceEventKind::Note(note) if note.role_change().is_some()))?;
-    let forcing_action = session.actions().iter().rfind(|action| match action.command.as_command() {
-        Some(Command::RunNow { event: EventName::Timer { replica, timer, .. } })
-            if replica == role_change_event.replica =>
-        {
+    let forcing_action = session.actions().iter().rfind(|action| match action.command {
+        Command::RunNow { event: EventName::Timer { replica, timer, .. } } if replica == role_change_event.replica => {
             action.at_us < role_change_event.at_us && matches!(timer.kind, TimerKind::Election | TimerKind::Fetch)
         }
         _ => false,
     })?;
-    let mut later_events = (forcing_action.step + 1..=session.position())
-        .map_while(|step| session.trace_at(step))
-        .flat_map(|step| step.events);
+    let mut later_events =
+        (forcing_action.step + 1..=session.position()).map_while(|step| session.trace_at(step)).flatten();
     let next_task = later_events.find(|event| {
         event.replica == role_change_event.replica && matches!(event.what, TraceEventKind::Task { .. })
     })?;
-    Some(session.trace_at(forcing_action.step + 1)?.events).filter(|_| next_task.at_us == role_change_event.at_us)
+    Some(session.trace_at(forcing_action.step + 1)?).filter(|_| next_task.at_us == role_change_event.at_us)
 }
 
 /// Describes a violation, and names the disks that had lost data before it.
@@ -190,12 +176,12 @@ pub fn violation(session: &Session, violation: &Violation) -> Sentence {
 /// The standard rule that a step followed, preferably in handling its trigger. `None` in a run with rule variants or
 /// custom quorum sizes, where the step may have followed a different rule.
 #[doc(hidden)]
-pub fn rule(session: &Session, trace: StepTrace<'_>) -> Option<&'static str> {
+pub fn rule(session: &Session, trace: &[TraceEvent]) -> Option<&'static str> {
     let protocol = &session.base().protocol;
     let is_standard = protocol.variants().next().is_none() && protocol.quorum().is_none();
-    let mut inputs = trace.inputs();
+    let mut inputs = inputs_of(trace);
     inputs.sort_by_key(|input| !input.is_trigger);
-    inputs.iter().find_map(|input| language().rule(&explain_step(input.trace(), false))).filter(|_| is_standard)
+    inputs.iter().find_map(|input| language().rule(&explain(&input.events, false))).filter(|_| is_standard)
 }
 
 /// The builder of sentences in the selected language, with the terms of the run's protocol.
@@ -207,11 +193,11 @@ pub fn phrases(session: &Session) -> Phrases {
 /// One or two sentences about a step, made from its trace, as plain text.
 #[must_use]
 pub fn step(session: &Session, trace: &[TraceEvent], is_unfinished: bool) -> String {
-    plain(session, &describe(session, StepTrace::new(trace, &[]), is_unfinished))
+    plain(session, &describe(session, trace, is_unfinished))
 }
 
 /// Says what an action did, as plain text.
-pub(crate) fn action(session: &Session, action: &Action) -> String {
+pub(crate) fn action(session: &Session, action: &Command) -> String {
     plain(session, &action_sentence(session, action))
 }
 
@@ -234,7 +220,7 @@ pub fn action_error(error: &ActError) -> Sentence {
 /// The reason code that answers a question about the current state.
 #[must_use]
 pub fn answer_code(session: &Session, question: Question) -> QuestionAnswer {
-    let recent_traces = session.recent().rev().map(|(_, trace)| trace);
+    let recent_traces = session.traces().rev().map(|(_, trace)| trace);
     ask(session.sim(), session.playhead_us(), recent_traces, question)
 }
 

@@ -1,10 +1,10 @@
 //! Exports a run as a list of events or as a Mermaid sequence diagram. Node names are user text and are escaped.
 
 use crate::app::common::view::wording::{self, language};
-use crate::explain::explain_step;
+use crate::explain::explain;
 use crate::raft::ReplicaId;
 use crate::session::Session;
-use crate::sim::{Command, SendOutcome, StepTrace, TraceEvent, TraceEventKind, client_number};
+use crate::sim::{Command, SendOutcome, TraceEvent, TraceEventKind, client_number};
 use std::fmt::Write;
 
 /// One step, as text.
@@ -31,7 +31,7 @@ pub fn lines(session: &Session, first_step: u64, last_step: u64) -> Vec<Line> {
     }
     session.visit_traces(first_step, last_step, &mut |step, trace| {
         let sentence = wording::describe(session, trace, false);
-        let at_us = trace.at_us().unwrap_or(0);
+        let at_us = trace.first().map(|event| event.at_us).unwrap_or(0);
         lines.push(Line { step, at_us, text: wording::plain(session, &sentence), reference: sentence.reference });
     });
     lines
@@ -114,10 +114,7 @@ pub fn mermaid(session: &Session, first_step: u64, last_step: u64) -> String {
         write_note(&mut body, &all_participants, &rules_notice);
     }
     session.visit_traces(first_step, last_step, &mut |_, trace| {
-        if let Some(action) = trace.action() {
-            write_note(&mut body, &participant(action.place()), &wording::action(session, &action));
-        }
-        for event in trace.events {
+        for event in trace {
             let node = event.replica;
             match event.what {
                 TraceEventKind::Delivered { from, summary, is_wasted: is_receiver_down, .. } => {
@@ -170,16 +167,9 @@ const fn is_cluster_wide(command: &Command) -> bool {
 
 /// The trigger of a step, as a machine-readable code.
 #[must_use]
-pub fn kind(trace: &[TraceEvent]) -> &'static str {
-    step_kind(StepTrace::new(trace, &[]))
-}
-
-/// Like [`kind`], for a trace that can also hold actions other than commands, such as a disk stall.
-#[doc(hidden)]
-pub fn step_kind(trace: StepTrace<'_>) -> &'static str {
+pub fn step_kind(trace: &[TraceEvent]) -> &'static str {
     use crate::explain::Trigger;
-    match explain_step(trace, false).trigger {
-        _ if trace.action().is_some() => "command",
+    match explain(trace, false).trigger {
         Trigger::Began => "began",
         Trigger::Command(_) => "command",
         Trigger::Delivery { .. } => "delivery",

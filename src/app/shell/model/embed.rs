@@ -9,7 +9,7 @@ use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::saved_runs::model::current::Source;
 use crate::app::stage::saved_runs::model::input::decode_link;
 use crate::scenario::link::LinkError;
-use crate::scenario::{Code, InputError, Run, action_from_wire, read_json};
+use crate::scenario::{Code, InputError, Run, command_from_wire, read_json};
 use crate::session::{ActError, Opening};
 use serde_json::{Value, json};
 
@@ -71,7 +71,7 @@ fn run_state(page: &Page) -> Value {
         "position": session.position().to_string(),
         "length": session.length().to_string(),
         "now_us": session.playhead_us().to_string(),
-        "sentence": wording::plain(session, &wording::describe(session, session.last_trace(), session.is_open())),
+        "sentence": wording::plain(session, &wording::describe(session, session.last_step(), session.is_open())),
         "link": session.run().to_link(),
         "is_playing": page.playback.is_active(),
     })
@@ -142,10 +142,10 @@ fn step_or_apply(page: &mut Page, request_name: &str, argument: &Value) -> Resul
             session.seek(step.min(session.length()));
         }
         ("apply", command) => {
-            let action = action_from_wire(&read_json("command", &command.to_string())?)?;
+            let action = command_from_wire(&read_json("command", &command.to_string())?)?;
             // The embed interface has no branches, so only the current one is kept.
             session.forget_others();
-            session.perform(action).map_err(to_rejection)?;
+            session.act(action).map_err(to_rejection)?;
         }
         _ => return Err(InputError::new(Code::Shape, "do", "unknown request type").into()),
     }

@@ -11,7 +11,7 @@ use crate::app::stage::saved_runs::model::input::single_run;
 use crate::raft::{Traffic, Verdict};
 use crate::scenario::Run;
 use crate::session::Session;
-use crate::sim::{Action, Command, FlightName, Placed, Sim};
+use crate::sim::{Command, FlightName, Placed, Sim};
 
 /// Whether a run has the default cluster (`Run::newcomer`), and the user has chosen each of its events: every step is a
 /// `RunNow` command at time 0. It must not stop inside an event (`tasks`), or have scheduled actions (`plans`) or
@@ -19,8 +19,8 @@ use crate::sim::{Action, Command, FlightName, Placed, Sim};
 pub fn is_by_hand(run: &Run) -> bool {
     let mut initial_run = run.at_start(run.seed).into_new_run();
     initial_run.title.clear();
-    let is_manual_event = |(step, action): (u64, &Placed<Action>)| {
-        (action.step, action.at_us) == (step, 0) && matches!(action.command, Action::Command(Command::RunNow { .. }))
+    let is_manual_event = |(step, action): (u64, &Placed)| {
+        (action.step, action.at_us) == (step, 0) && matches!(action.command, Command::RunNow { .. })
     };
     initial_run == Run::newcomer().into_new_run()
         && (0..).zip(&run.commands).all(is_manual_event)

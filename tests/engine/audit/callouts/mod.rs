@@ -18,7 +18,7 @@ use raftwerk::raft::{Replica, RoleKind, Traffic, Verdict};
 use raftwerk::reports::Callout;
 use raftwerk::scenario::Run;
 use raftwerk::session::Session;
-use raftwerk::sim::{Command, ExtendedNote, HandledInput, InputSource, Sim, TraceEventKind};
+use raftwerk::sim::{Command, DiskNote, HandledInput, InputSource, Sim, TraceEventKind, disk_notes_of};
 use std::collections::BTreeSet;
 use std::sync::LazyLock;
 
@@ -174,7 +174,7 @@ fn audit_run(mut run: Run, report: &mut Report) {
         has_heard_leader.extend(of_leaders.map(|request| request.to));
         has_heard_leader.retain(|&id| after.replica(id).is_some());
         let releases =
-            session.last_trace().notes().any(|(_, note)| matches!(note, ExtendedNote::MessagesReleased { .. }));
+            disk_notes_of(session.last_step()).any(|(_, note)| matches!(note, DiskNote::MessagesReleased { .. }));
         let callouts = Callout::by_input(&session, &replay);
         // With changed rules, a second computation of every callout would double the time of this audit.
         if callouts.len() > 1 || after.settings().protocol.changes().is_empty() {

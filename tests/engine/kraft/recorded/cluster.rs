@@ -129,7 +129,7 @@ impl Cluster {
     fn apply(&mut self, command: Command) {
         let (step, at_us) = (self.sim.steps(), self.now_us);
         let placed = Placed { step, tasks: 0, at_us, command, is_planned: false, check: None };
-        self.sim.apply(placed).unwrap_or_else(|error| panic!("{command:?}: {error}"));
+        self.sim.perform(placed).unwrap_or_else(|error| panic!("{command:?}: {error}"));
         self.observe();
     }
 

@@ -3,7 +3,7 @@
 
 use crate::explain::slow_work::SlowNodes;
 use crate::raft::{ReplicaId, ReplicaSet};
-use crate::sim::{Action, Mark, Placed};
+use crate::sim::{Mark, Placed};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Stall {
@@ -138,5 +138,5 @@ pub struct Past<'a> {
     /// The notable events, such as role changes and commits.
     pub marks: &'a [Mark],
     /// The user's actions, each with the step and the time at which it was performed.
-    pub actions: &'a [Placed<Action>],
+    pub actions: &'a [Placed],
 }

@@ -6,7 +6,7 @@
 use super::diagnosis::{Past, Symptom};
 use crate::explain::durability::committed_end;
 use crate::raft::RoleKind;
-use crate::sim::{Action, ClientState, Command, Mark, MarkKind, Sim};
+use crate::sim::{ClientState, Command, Mark, MarkKind, Sim};
 
 /// How many of the longest timeouts may pass without a leader, or without a commit while a request is waiting.
 const GRACE_TIMEOUTS: u64 = 3;
@@ -14,10 +14,10 @@ const GRACE_TIMEOUTS: u64 = 3;
 const ELECTIONS_MAX: usize = 3;
 pub(crate) const WINDOW_TIMEOUTS: u64 = 10;
 
-const fn is_client_request(action: &Action) -> bool {
+const fn is_client_request(action: &Command) -> bool {
     matches!(
-        action.as_command(),
-        Some(Command::Append { .. } | Command::Ask { .. } | Command::ClientRequest { .. } | Command::ClientRead { .. })
+        action,
+        Command::Append { .. } | Command::Ask { .. } | Command::ClientRequest { .. } | Command::ClientRead { .. }
     )
 }
 

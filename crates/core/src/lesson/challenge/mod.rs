@@ -26,7 +26,7 @@ pub use tool::Tool;
 
 use crate::scenario::Run;
 use crate::session::Session;
-use crate::sim::{Action, Command, Placed, Plan};
+use crate::sim::{Command, Placed, Plan};
 use serde::{Deserialize, Serialize};
 
 /// A task on a live cluster: its initial state, the goal, and the actions and time that the student may use.
@@ -105,7 +105,7 @@ impl Challenge {
     }
 
     /// The run of a setting without the solution, and the solution's actions.
-    fn split_off_solution(&self, setting: usize) -> Option<(Run, Vec<Plan<Action>>)> {
+    fn split_off_solution(&self, setting: usize) -> Option<(Run, Vec<Plan>)> {
         let mut run = Run::from_link(self.runs.get(setting)?).ok()??;
         let mut solution = Vec::new();
         for (index, plan) in std::mem::take(&mut run.plans).into_iter().enumerate() {
@@ -135,12 +135,12 @@ impl Challenge {
             }
             // A forced timeout is stored without the timer's number, which depends on the seed.
             let action = match action {
-                Action::Command(Command::SetTimeout { replica, .. }) => {
+                Command::SetTimeout { replica, .. } => {
                     Command::RunNow { event: session.sim().campaign(replica)? }.into()
                 }
                 other => other,
             };
-            session.perform_without_undo(action).ok()?;
+            session.act_without_undo(action).ok()?;
         }
         let outcome = self.play_to_end(&mut session);
         Some((session, outcome))
@@ -170,7 +170,7 @@ impl Challenge {
                 && session.step_task()
             {}
             session.set_playhead(placed_action.at_us);
-            session.perform_without_undo(placed_action.command).ok()?;
+            session.act_without_undo(placed_action.command).ok()?;
         }
         Some(self.play_to_end(&mut session))
     }
@@ -218,7 +218,7 @@ impl Challenge {
     }
 
     #[must_use]
-    pub fn allows(&self, action: Action) -> bool {
+    pub fn allows(&self, action: Command) -> bool {
         is_uncounted(action) || Tool::of(action).is_some_and(|tool| self.tools.contains(&tool))
     }
 
@@ -235,18 +235,18 @@ impl Challenge {
 }
 
 /// Adding a client does not count as an action, because the first write or read does it automatically.
-const fn is_uncounted(action: Action) -> bool {
-    matches!(action, Action::Command(Command::AddClient { .. }))
+const fn is_uncounted(action: Command) -> bool {
+    matches!(action, Command::AddClient { .. })
 }
 
 /// Whether the student took this action. `NumberEntries`, which gives the initial log entries their values, is
 /// excluded: it belongs to the setup, although it cannot be scheduled.
-pub fn is_student_action(placed_action: &Placed<Action>) -> bool {
+pub fn is_student_action(placed_action: &Placed) -> bool {
     !placed_action.is_planned && placed_action.command != Command::NumberEntries.into()
 }
 
 /// The student's actions up to the current position, with their times.
-fn manual_actions(session: &Session) -> impl Iterator<Item = (u64, Action)> {
+fn manual_actions(session: &Session) -> impl Iterator<Item = (u64, Command)> {
     let past_actions = session
         .actions()
         .iter()

@@ -1,7 +1,7 @@
 //! The kinds of action that a [challenge](super) can allow the student to use. Any other action fails the attempt.
 
 use crate::raft::StateMachineRequest;
-use crate::sim::{Action, Command, EventName};
+use crate::sim::{Command, EventName};
 use serde::{Deserialize, Serialize};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -40,15 +40,11 @@ pub enum Tool {
 impl Tool {
     /// The kind to which an action belongs. `None` for an action that no challenge allows.
     #[must_use]
-    pub const fn of(action: Action) -> Option<Self> {
-        let command = match action {
-            Action::Command(command) => command,
-            Action::SetDurations { .. } => return Some(Self::Durations),
-            Action::SetSyncInterval { .. } => return Some(Self::SyncInterval),
-            Action::TakeBackup { .. } => return Some(Self::Backup),
-            _ => return None,
-        };
-        Some(match command {
+    pub const fn of(action: Command) -> Option<Self> {
+        Some(match action {
+            Command::SetDurations { .. } => Self::Durations,
+            Command::SetSyncInterval { .. } => Self::SyncInterval,
+            Command::TakeBackup { .. } => Self::Backup,
             Command::Crash { .. } => Self::Crash,
             Command::Restart { is_wiped: false, .. } => Self::Restart,
             Command::Restart { is_wiped: true, .. } => Self::Wipe,

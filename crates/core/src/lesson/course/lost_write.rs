@@ -5,14 +5,14 @@
 
 use crate::raft::{Entry, Payload};
 use crate::session::Session;
-use crate::sim::{Action, Command, Placed};
+use crate::sim::{Command, Placed};
 
 /// A leader appends within this many steps of the command, or not at all.
 const APPEND_STEPS: u64 = 64;
 
 /// The offset and the first entry that an action has appended.
-fn appended_entry(session: &Session, placed: &Placed<Action>) -> Option<(u64, Entry)> {
-    let Action::Command(Command::Append { replica, key, value, count }) = placed.command else { return None };
+fn appended_entry(session: &Session, placed: &Placed) -> Option<(u64, Entry)> {
+    let Command::Append { replica, key, value, count } = placed.command else { return None };
     let mut offset_and_entry = None;
     // Looks for the first state after the command in which the node's log ends with the `count` new entries.
     session.visit_states(placed.step + 1, session.position().min(placed.step + APPEND_STEPS), &mut |sim| {

@@ -117,10 +117,10 @@ fn status(sim: &Sim, value: u64) -> Status {
 pub fn bids(session: &Session) -> Vec<Bid> {
     let (mut groups, mut bids) = (Groups::default(), Vec::new());
     for placed in session.actions() {
-        match placed.command.as_command() {
-            Some(Command::Partition { groups: new_groups }) => groups = new_groups,
-            Some(Command::Heal) => groups = Groups::default(),
-            Some(Command::Append { replica: node, value, .. }) => {
+        match placed.command {
+            Command::Partition { groups: new_groups } => groups = new_groups,
+            Command::Heal => groups = Groups::default(),
+            Command::Append { replica: node, value, .. } => {
                 let bidder = Bidder::of_bid(node, value, &groups);
                 bids.push(Bid { bidder, node, value, step: placed.step, at_us: placed.at_us });
             }

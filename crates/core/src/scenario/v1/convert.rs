@@ -21,8 +21,8 @@ use crate::raft::{
 use crate::scenario::run::{Chapter, Run, Start};
 use crate::scenario::validate::{Code, InputError, START_RECORDS_MAX};
 use crate::sim::{
-    Action, CLIENTS_MAX, ClientOptions, ClientTimer, Command, DiskSettings, Durations, EventName, Extensions,
-    FlightName, Groups, LinkConditions, Placed, Plan, SyncMode, Writes, client_id, client_number,
+    CLIENTS_MAX, ClientOptions, ClientTimer, Command, DiskSettings, Durations, EventName, Extensions, FlightName,
+    Groups, LinkConditions, Placed, Plan, SyncMode, Writes, client_id, client_number,
 };
 
 /// The format version that this module implements.
@@ -223,31 +223,6 @@ pub fn display_number(id: ReplicaId) -> u8 {
 }
 
 #[deny(clippy::wildcard_enum_match_arm)]
-pub(in crate::scenario) fn action_out(action: Action) -> wire::Command {
-    match action {
-        Action::Command(command) => command_out(command),
-        Action::SetSyncInterval { replica, interval_us } => {
-            wire::Command::SetSyncInterval { replica: display_number(replica), interval_us }
-        }
-        Action::SetDurations { replica, durations: Durations { sync_us, apply_us, snapshot_us, sync_mode, .. } } => {
-            let (replica, sync_mode) = (display_number(replica), sync_mode_out(sync_mode));
-            wire::Command::SetDurations { replica, sync_us, apply_us, snapshot_us, sync_mode }
-        }
-        Action::StallDisk { replica, duration_us } => {
-            wire::Command::StallDisk { replica: display_number(replica), duration_us }
-        }
-        Action::TakeBackup { replica } => wire::Command::TakeBackup { replica: display_number(replica) },
-        Action::RestartFromBackup { replica } => wire::Command::RestartFromBackup { replica: display_number(replica) },
-        Action::RestartTruncated { replica, offset } => {
-            wire::Command::RestartTruncated { replica: display_number(replica), offset }
-        }
-        Action::FailTask { replica, number } => wire::Command::FailTask { replica: display_number(replica), number },
-        Action::Reseed { seed } => wire::Command::Reseed { seed },
-        _ => unreachable!("{action:?} has no wire form"),
-    }
-}
-
-#[deny(clippy::wildcard_enum_match_arm)]
 fn sync_mode_out(mode: SyncMode) -> wire::SyncMode {
     match mode {
         SyncMode::Blocking => wire::SyncMode::Blocking,
@@ -270,7 +245,7 @@ pub fn disk_out(disk: DiskSettings) -> wire::Disk {
     wire::Disk { sync_interval_us, sync_us, apply_us, snapshot_us, sync_mode: sync_mode_out(sync_mode) }
 }
 
-fn command_out(command: Command) -> wire::Command {
+pub(in crate::scenario) fn command_out(command: Command) -> wire::Command {
     let flight_out = |(from, to, number, is_copy): FlightName| wire::Flight {
         from: display_number(from),
         to: display_number(to),
@@ -411,36 +386,51 @@ fn command_out(command: Command) -> wire::Command {
             link: link.map(|(from, to)| (display_number(from), display_number(to))),
             conditions: links_out(&conditions),
         },
+        Command::SetSyncInterval { replica, interval_us } => {
+            wire::Command::SetSyncInterval { replica: display_number(replica), interval_us }
+        }
+        Command::SetDurations { replica, durations: Durations { sync_us, apply_us, snapshot_us, sync_mode, .. } } => {
+            let (replica, sync_mode) = (display_number(replica), sync_mode_out(sync_mode));
+            wire::Command::SetDurations { replica, sync_us, apply_us, snapshot_us, sync_mode }
+        }
+        Command::StallDisk { replica, duration_us } => {
+            wire::Command::StallDisk { replica: display_number(replica), duration_us }
+        }
+        Command::TakeBackup { replica } => wire::Command::TakeBackup { replica: display_number(replica) },
+        Command::RestartFromBackup { replica } => wire::Command::RestartFromBackup { replica: display_number(replica) },
+        Command::RestartTruncated { replica, offset } => {
+            wire::Command::RestartTruncated { replica: display_number(replica), offset }
+        }
+        Command::FailTask { replica, number } => wire::Command::FailTask { replica: display_number(replica), number },
+        Command::Reseed { seed } => wire::Command::Reseed { seed },
     }
 }
 
-pub(in crate::scenario) fn action_in(path: &str, command: &wire::Command) -> Result<Action, InputError> {
+pub(in crate::scenario) fn command_in(path: &str, command: &wire::Command) -> Result<Command, InputError> {
     let read_node_id = |field: &str, wire_number: u8| id_in(&format!("{path}.{field}"), wire_number);
     let read_endpoint = |field: &str, wire_number: u8| endpoint_in(&format!("{path}.{field}"), wire_number);
     let read_client = |wire_number: u8| client_in(&format!("{path}.client"), wire_number);
-    let command = match *command {
+    Ok(match *command {
         wire::Command::SetSyncInterval { replica, interval_us } => {
-            return Ok(Action::SetSyncInterval { replica: read_node_id("replica", replica)?, interval_us });
+            Command::SetSyncInterval { replica: read_node_id("replica", replica)?, interval_us }
         }
         wire::Command::SetDurations { replica, sync_us, apply_us, snapshot_us, sync_mode } => {
             let durations = Durations::new(sync_us, apply_us, snapshot_us, sync_mode_in(sync_mode));
-            return Ok(Action::SetDurations { replica: read_node_id("replica", replica)?, durations });
+            Command::SetDurations { replica: read_node_id("replica", replica)?, durations }
         }
         wire::Command::StallDisk { replica, duration_us } => {
-            return Ok(Action::StallDisk { replica: read_node_id("replica", replica)?, duration_us });
+            Command::StallDisk { replica: read_node_id("replica", replica)?, duration_us }
         }
         wire::Command::FailTask { replica, number } => {
-            return Ok(Action::FailTask { replica: read_node_id("replica", replica)?, number });
+            Command::FailTask { replica: read_node_id("replica", replica)?, number }
         }
-        wire::Command::Reseed { seed } => return Ok(Action::Reseed { seed }),
-        wire::Command::TakeBackup { replica } => {
-            return Ok(Action::TakeBackup { replica: read_node_id("replica", replica)? });
-        }
+        wire::Command::Reseed { seed } => Command::Reseed { seed },
+        wire::Command::TakeBackup { replica } => Command::TakeBackup { replica: read_node_id("replica", replica)? },
         wire::Command::RestartFromBackup { replica } => {
-            return Ok(Action::RestartFromBackup { replica: read_node_id("replica", replica)? });
+            Command::RestartFromBackup { replica: read_node_id("replica", replica)? }
         }
         wire::Command::RestartTruncated { replica, offset } => {
-            return Ok(Action::RestartTruncated { replica: read_node_id("replica", replica)?, offset });
+            Command::RestartTruncated { replica: read_node_id("replica", replica)?, offset }
         }
         wire::Command::Crash { replica, keep_unflushed } => {
             Command::Crash { replica: read_node_id("replica", replica)?, keep_unflushed }
@@ -577,8 +567,7 @@ pub(in crate::scenario) fn action_in(path: &str, command: &wire::Command) -> Res
                 .transpose()?,
             conditions: links_in(conditions),
         },
-    };
-    Ok(command.into())
+    })
 }
 
 fn nodes_in(path: &str, nodes: &[u8]) -> Result<ReplicaSet, InputError> {
@@ -840,13 +829,12 @@ pub(in crate::scenario) fn run_out(run: &Run) -> wire::Scenario {
         playhead_us,
         digest,
     } = run;
-    let placed = |placed_command: &Placed<Action>| {
+    let placed = |placed_command: &Placed| {
         let Placed { step, tasks, at_us, command: action, is_planned, check } = *placed_command;
-        let command = action_out(action);
+        let command = command_out(action);
         wire::Placed { step: Big(step), tasks, at_us: Big(at_us), command, is_planned, check }
     };
-    let plan =
-        |&Plan { at_us, command: action }: &Plan<Action>| wire::Plan { at_us: Big(at_us), command: action_out(action) };
+    let plan = |&Plan { at_us, command: action }: &Plan| wire::Plan { at_us: Big(at_us), command: command_out(action) };
     let chapter = |Chapter { position, text, choices, right }: &Chapter| wire::Chapter {
         position: Big(*position),
         text: text.clone(),
@@ -904,14 +892,14 @@ pub(in crate::scenario) fn run_in(scenario: wire::Scenario) -> Result<Run, Input
         ));
     }
     let plan = |(index, plan): (usize, &wire::Plan)| {
-        Ok(Plan { at_us: plan.at_us.0, command: action_in(&format!("plans[{index}].command"), &plan.command)? })
+        Ok(Plan { at_us: plan.at_us.0, command: command_in(&format!("plans[{index}].command"), &plan.command)? })
     };
     let placed = |(index, placed_command): (usize, &wire::Placed)| {
         Ok(Placed {
             step: placed_command.step.0,
             tasks: placed_command.tasks,
             at_us: placed_command.at_us.0,
-            command: action_in(&format!("commands[{index}].command"), &placed_command.command)?,
+            command: command_in(&format!("commands[{index}].command"), &placed_command.command)?,
             is_planned: placed_command.is_planned,
             check: placed_command.check,
         })

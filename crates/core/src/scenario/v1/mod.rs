@@ -27,7 +27,7 @@ pub(super) use bundle::{Bundle, first_run};
 #[doc(hidden)]
 pub use convert::disk_out;
 pub use convert::display_number;
-pub(super) use convert::{action_in, action_out, run_in, run_out};
+pub(super) use convert::{command_in, command_out, run_in, run_out};
 pub(super) use layout::{PayloadError, UNPACKED_MAX, pack, unpack};
 pub(super) use preview::upgrade_file;
 pub use wire::*;

@@ -105,7 +105,7 @@ impl History {
     /// The position before the restarts, timeouts and faults that only set up the table's state.
     fn end_of_terms(&self) -> u64 {
         use Command::{Crash, Partition, Restart, SetCut, SetLink, SetTimeout};
-        let commands = self.run.commands.iter().rev().map_while(|placed| placed.command.as_command());
+        let commands = self.run.commands.iter().rev().map(|placed| placed.command);
         let is_setup = |command: &Command| {
             matches!(command, Crash { .. } | Restart { .. } | SetTimeout { .. })
                 || matches!(command, SetLink { .. } | SetCut { .. } | Partition { .. })

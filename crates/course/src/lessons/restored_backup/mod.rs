@@ -22,7 +22,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
         .session
         .actions()
         .iter()
-        .find(|action| matches!(action.command.as_command(), Some(Command::Partition { .. })));
+        .find(|action| matches!(action.command, Command::Partition { .. }));
     let healthy_beat = Beat { position: partition.ok_or("the setup isolates node 3")?.step, ..Beat::default() };
     script.idle_briefly();
     claim(

@@ -4,7 +4,7 @@
 
 use super::{Backup, Sim};
 use crate::raft::ReplicaId;
-use crate::sim::extended_trace::ExtendedNote;
+use crate::sim::disk_note::DiskNote;
 use crate::sim::work::LossCause;
 use std::sync::Arc;
 
@@ -29,14 +29,11 @@ impl Sim {
     /// Restores a stopped node's backup and restarts the node. Without a backup, the node stays down.
     pub(super) fn restart_from_backup(&mut self, id: ReplicaId) {
         let Some(Backup { taken_us, disk, .. }) = self.backup(id).cloned() else {
-            return self.note(id, ExtendedNote::NoBackup);
+            return self.note(id, DiskNote::NoBackup);
         };
         if let Some(lost) = self.revert_disk(id, &disk) {
             self.record_disk_loss(id, LossCause::Backup);
-            self.note(
-                id,
-                ExtendedNote::BackupRestored { taken_us, offset: lost.start, entries: lost.end - lost.start },
-            );
+            self.note(id, DiskNote::BackupRestored { taken_us, offset: lost.start, entries: lost.end - lost.start });
         }
         self.restart(id);
     }
@@ -46,10 +43,10 @@ impl Sim {
     pub(super) fn restart_truncated(&mut self, id: ReplicaId, offset: u64) {
         let mut disk = self.written_disk(id);
         let Some(lost) = disk.truncate_at(offset).then(|| self.revert_disk(id, &disk)).flatten() else {
-            return self.note(id, ExtendedNote::EntryNotInLog { offset });
+            return self.note(id, DiskNote::EntryNotInLog { offset });
         };
         self.record_disk_loss(id, LossCause::Damaged);
-        self.note(id, ExtendedNote::LogDamaged { offset: lost.start, entries: lost.end - lost.start });
+        self.note(id, DiskNote::LogDamaged { offset: lost.start, entries: lost.end - lost.start });
         self.restart(id);
     }
 }

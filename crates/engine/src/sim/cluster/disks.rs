@@ -20,7 +20,7 @@ use super::nodes::StopCause;
 use super::periodic_sync::PeriodicSync;
 use super::{Member, Sim};
 use crate::raft::{AnyDisk, Encoder, Replica, ReplicaId};
-use crate::sim::extended_trace::ExtendedNote;
+use crate::sim::disk_note::DiskNote;
 use crate::sim::work::{DiskLoss, LossCause};
 use std::ops::Range;
 use std::sync::Arc;
@@ -110,13 +110,13 @@ impl Sim {
         if let Some(PeriodicSync { synced_us, disk, .. }) = periodic {
             if let Some(lost) = self.revert_disk(id, &disk) {
                 self.record_disk_loss(id, LossCause::Unsynced);
-                self.note(id, ExtendedNote::LostUnsynced { synced_us, entries: lost.end - lost.start });
+                self.note(id, DiskNote::LostUnsynced { synced_us, entries: lost.end - lost.start });
             }
         } else if let Some(lost) = synced_disk.and_then(|disk| self.revert_disk(id, &disk)) {
             // The node had acknowledged none of the lost writes, so Raft's assumptions still hold, and no
             // `DiskLoss` is recorded.
             self.checker.forget_epochs_after(id, self.status(id).map_or(0, |status| status.epoch));
-            self.note(id, ExtendedNote::SyncInterrupted { entries: lost.end - lost.start });
+            self.note(id, DiskNote::SyncInterrupted { entries: lost.end - lost.start });
         }
     }
 

@@ -22,7 +22,7 @@ use super::workload::{DiskImage, Workload};
 use super::{Member, Sim};
 use crate::executor::NEVER;
 use crate::raft::{AnyNote, CompletedTask, Replica, ReplicaId, Task, TaskKind};
-use crate::sim::extended_trace::ExtendedNote;
+use crate::sim::disk_note::DiskNote;
 use crate::sim::settings::Durations;
 use crate::sim::work::{Work, WorkKind};
 
@@ -206,7 +206,7 @@ impl Sim {
             return false;
         };
         self.workloads[id.index()].last_work_end_us = now_us;
-        self.note(id, ExtendedNote::WorkFinished { work: work.kind, duration_us: now_us - work.start_us });
+        self.note(id, DiskNote::WorkFinished { work: work.kind, duration_us: now_us - work.start_us });
         true
     }
 
@@ -219,7 +219,7 @@ impl Sim {
             Some(workload.end_us(&work, self.sync_interval_us(id) > 0, now_us)).filter(|&end_us| end_us > now_us)?;
         let is_blocking = work.kind != WorkKind::Sync || !workload.is_background();
         let (entries, duration_us) = (work.entries, end_us - now_us);
-        self.note(id, ExtendedNote::WorkStarted { work: work.kind, entries, duration_us, is_blocking });
+        self.note(id, DiskNote::WorkStarted { work: work.kind, entries, duration_us, is_blocking });
         Some(Work { end_us, ..work })
     }
 

@@ -27,6 +27,7 @@ impl Sim {
                     number: completed.number,
                     kind: completed.kind,
                     queued_for_us: completed.queued_for_us,
+                    message: None,
                 },
             );
             self.scratch.run_encoder.task(completed.number, 0);
@@ -50,7 +51,7 @@ impl Sim {
             DriverState::Ended(outcome) => Some(outcome),
             DriverState::Running | DriverState::Failed(_) => None,
         };
-        self.trace(id, TraceEventKind::Task { number, kind, queued_for_us });
+        self.trace(id, TraceEventKind::Task { number, kind, queued_for_us, message: None });
         if let Err(TaskError::Refused(error)) = result {
             self.trace(id, TraceEventKind::Refused(error));
         }

@@ -5,9 +5,8 @@
 use super::{Member, Sim, Stage};
 use crate::raft::checks::{Check, record, recorded_count};
 use crate::raft::{CompletedTask, Replica, ReplicaId, TaskKind};
-use crate::sim::extended_trace::{Extended, ExtendedEvent, MessageInTask};
-use crate::sim::inputs::{Input, InputSource};
-use crate::sim::trace::{TraceEvent, TraceEventKind};
+use crate::sim::inputs::{Input, InputSource, inputs_of};
+use crate::sim::trace::{MessageInTask, TraceEvent, TraceEventKind};
 
 /// One input of a step, presented as if it were a step of its own.
 #[derive(Debug)]
@@ -17,7 +16,7 @@ pub struct HandledInput {
     /// See [`Input::is_trigger`].
     pub is_trigger: bool,
     pub before: Sim,
-    /// Its [trace](Sim::last_trace) covers only this input.
+    /// Its [trace](Sim::last_step) covers only this input.
     pub after: Sim,
     pub checks: Vec<Check>,
 }
@@ -34,7 +33,7 @@ impl Sim {
             (sim, checks)
         };
         let (after, checks) = replay(None);
-        let inputs = after.last_trace().inputs();
+        let inputs = inputs_of(after.last_step());
         // Copying the cluster after each task is costly, so the usual step does without.
         if let [Input { source, is_trigger, .. }] = inputs[..] {
             return vec![HandledInput { source, is_trigger, before: self.clone(), after, checks }];
@@ -45,7 +44,7 @@ impl Sim {
         let boundaries: Vec<&Stage> = inputs.iter().map(|input| &stages[input.first_stage]).chain([&end]).collect();
         let with_states = |(input, [start, end]): (Input, &[&Stage; 2])| {
             let mut after = end.sim.clone();
-            (after.scratch.trace, after.scratch.extended) = (input.events, input.extended);
+            after.scratch.trace = input.events;
             let checks = checks[start.check_count..end.check_count].to_vec();
             HandledInput {
                 source: input.source,
@@ -75,7 +74,8 @@ impl Sim {
         // A message that has arrived in this step is the last one in the queue.
         let has_waited = driver.client().has_queued_message() || !self.scratch.trace.iter().any(is_arrival);
         let follows_poll = message.earlier_notes + message.earlier_sends > 0;
-        let is_evident = task.kind != TaskKind::Poll || self.scratch.trace.last().is_some_and(is_arrival);
+        let last_event = self.scratch.trace.iter().rfind(|event| !matches!(event.what, TraceEventKind::Disk(_)));
+        let is_evident = task.kind != TaskKind::Poll || last_event.is_some_and(is_arrival);
         if is_evident && !has_waited && !follows_poll {
             return None;
         }
@@ -88,15 +88,19 @@ impl Sim {
         let later_sends = self.scratch.effects.sends.len() - message.earlier_sends;
         self.scratch.later_sends = later_sends;
         let (from, earlier_notes) = (message.from, message.earlier_notes);
-        Some(MessageInTask { task: task.number, from, has_waited, follows_poll, earlier_notes, later_sends })
+        Some(MessageInTask { from, has_waited, follows_poll, earlier_notes, later_sends })
     }
 
-    /// Adds a located message to the trace, once it is known which of the task's messages are withheld.
+    /// Adds a located message to its task in the trace, once it is known which of the task's messages are withheld.
     #[cold]
-    pub(super) fn trace_message(&mut self, id: ReplicaId, message: MessageInTask) {
+    pub(super) fn trace_message(&mut self, message: MessageInTask) {
         let later_sends = std::mem::take(&mut self.scratch.later_sends);
-        let kind = Extended::Message(MessageInTask { later_sends, ..message });
-        // At the front, it does not separate the notes that `send_or_withhold` merges.
-        self.scratch.extended.insert(0, ExtendedEvent { at_us: self.time.now_us(), replica: id, kind });
+        let last_task_message = self.scratch.trace.iter_mut().rev().find_map(|event| match &mut event.what {
+            TraceEventKind::Task { message, .. } => Some(message),
+            _ => None,
+        });
+        if let Some(task_message) = last_task_message {
+            *task_message = Some(MessageInTask { later_sends, ..message });
+        }
     }
 }

@@ -15,7 +15,6 @@ use crate::raft::{
 };
 use crate::sim::clients::{ClientState, PendingRequests};
 use crate::sim::command::{EventName, Groups};
-use crate::sim::extended_trace::StepTrace;
 use crate::sim::invariants::Violation;
 use crate::sim::network::{DeliveryKey, Flight};
 use crate::sim::settings::Extensions;
@@ -142,14 +141,6 @@ impl Sim {
     #[must_use]
     pub fn last_step(&self) -> &[TraceEvent] {
         &self.scratch.trace
-    }
-
-    /// Like [`last_step`](Self::last_step), but also includes the entries that [`TraceEvent`] cannot represent, such as
-    /// those about slow disks and backups.
-    #[doc(hidden)]
-    #[must_use]
-    pub fn last_trace(&self) -> StepTrace<'_> {
-        StepTrace::new(&self.scratch.trace, &self.scratch.extended)
     }
 
     /// The safety violations so far, in order.

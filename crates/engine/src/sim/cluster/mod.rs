@@ -3,8 +3,8 @@
 //! Each submodule adds one group of methods. Start with `step`, the main loop. The [`sim`](crate::sim#terms) module
 //! defines the terms, such as step, event and task.
 
-mod actions;
 mod backups;
+mod commands;
 mod digests;
 mod disks;
 mod durations;
@@ -16,6 +16,7 @@ mod messages;
 mod node_work;
 mod nodes;
 mod periodic_sync;
+mod preconditions;
 mod reads;
 mod reserve;
 mod setup;
@@ -32,7 +33,6 @@ pub use standard_rules::NodeState;
 
 use super::clients::{ClientState, PendingRequests};
 use super::command::EventName;
-use super::extended_trace::ExtendedEvent;
 use super::invariants::InvariantChecker;
 use super::network::Network;
 use super::random::ReplicaRandom;
@@ -119,8 +119,6 @@ struct Scratch {
     effects: Effects,
     /// What has happened in the current or last step.
     trace: Vec<TraceEvent>,
-    /// The part of that trace that [`TraceEvent`] cannot represent.
-    extended: Vec<ExtendedEvent>,
     /// The bytes that the current step adds to the [protocol digest](Digests::protocol).
     protocol_encoder: Encoder,
     /// The bytes that the current step adds to the [run digest](Digests::run).

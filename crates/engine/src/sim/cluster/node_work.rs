@@ -7,8 +7,7 @@
 use super::Sim;
 use super::workload::Workload;
 use crate::raft::{Replica, ReplicaId};
-use crate::sim::action::Action;
-use crate::sim::command::EventName;
+use crate::sim::command::{Command, EventName};
 use crate::sim::settings::DiskSettings;
 use crate::sim::work::{NodeWork, WaitingTask};
 
@@ -86,16 +85,16 @@ impl Sim {
     /// same [`extensions`](Self::extensions).
     #[doc(hidden)]
     #[must_use]
-    pub fn extension_changes(&self) -> Vec<Action> {
+    pub fn extension_changes(&self) -> Vec<Command> {
         let initial = self.extensions.disk;
         let changes = |replica| {
             let DiskSettings { sync_interval_us: interval_us, durations } = self.disk_settings(replica);
             let stall_us = self.stalled_until_us(replica, self.now_us()).map(|until_us| until_us - self.now_us());
             [
-                (interval_us != initial.sync_interval_us).then_some(Action::SetSyncInterval { replica, interval_us }),
-                (durations != initial.durations).then_some(Action::SetDurations { replica, durations }),
+                (interval_us != initial.sync_interval_us).then_some(Command::SetSyncInterval { replica, interval_us }),
+                (durations != initial.durations).then_some(Command::SetDurations { replica, durations }),
                 stall_us.and_then(|remaining_us| {
-                    Some(Action::StallDisk { replica, duration_us: remaining_us.try_into().ok()? })
+                    Some(Command::StallDisk { replica, duration_us: remaining_us.try_into().ok()? })
                 }),
             ]
         };

@@ -15,7 +15,7 @@
 use super::{NextEvent, OpenStep, Sim, SimRaftClient};
 use crate::raft::{AnyMessage, ReplicaId};
 use crate::sim::clients::client_number;
-use crate::sim::extended_trace::{Extended, ExtendedEvent, ExtendedNote};
+use crate::sim::disk_note::DiskNote;
 use crate::sim::trace::{TraceEvent, TraceEventKind};
 
 impl Sim {
@@ -100,7 +100,6 @@ impl Sim {
     /// syncs that have become due.
     pub(super) fn begin_step(&mut self, at_us: u64) {
         self.scratch.trace.clear();
-        self.scratch.extended.clear();
         self.time.set_us(at_us.max(self.now_us()));
         self.scratch.run_encoder.u64(at_us);
         if !self.periodic_syncs.is_empty() {
@@ -129,14 +128,9 @@ impl Sim {
         self.scratch.trace.push(TraceEvent { at_us: self.time.now_us(), replica, what: kind });
     }
 
-    /// Like [`trace`](Self::trace), for the kinds of entry that [`TraceEventKind`] cannot represent.
-    pub(super) fn trace_extended(&mut self, replica: ReplicaId, kind: Extended) {
-        self.scratch.extended.push(ExtendedEvent { at_us: self.time.now_us(), replica, kind });
-    }
-
     /// Adds a note about a node's disk or slow work to the trace.
-    pub(super) fn note(&mut self, replica: ReplicaId, note: ExtendedNote) {
-        self.trace_extended(replica, Extended::Note(note));
+    pub(super) fn note(&mut self, replica: ReplicaId, note: DiskNote) {
+        self.trace(replica, TraceEventKind::Disk(note));
     }
 
     /// Runs one task on a node's executor, and executes its effects, such as sending messages.
@@ -160,7 +154,7 @@ impl Sim {
         let message = self.locate_message(id, completed);
         self.after_task(id, completed, is_quiet);
         if let Some(message) = message {
-            self.trace_message(id, message);
+            self.trace_message(message);
         }
         if self.is_timed() {
             self.refresh_due_time(id);

@@ -27,7 +27,8 @@ use super::workload::{Fallback, WithheldMessage};
 use crate::executor::EventExecutor;
 use crate::raft::{ExecutorMode, ReplicaId};
 use crate::sim::clients::NetworkMessage;
-use crate::sim::extended_trace::{Extended, ExtendedNote};
+use crate::sim::disk_note::DiskNote;
+use crate::sim::trace::TraceEventKind;
 use crate::sim::work::QUEUE_MAX;
 
 impl Sim {
@@ -42,8 +43,8 @@ impl Sim {
         // the message waited. `has_backlog` records the wait instead, for `must_end_step`.
         let enters_inbox = has_capacity && from.is_some() && client.settings().form == ExecutorMode::OnePoll;
         self.workloads[id.index()].has_backlog |= enters_inbox;
-        let queued = ExtendedNote::TaskQueued { work: work.kind, from };
-        self.note(id, if has_capacity { queued } else { ExtendedNote::QueueFull { limit: QUEUE_MAX } });
+        let queued = DiskNote::TaskQueued { work: work.kind, from };
+        self.note(id, if has_capacity { queued } else { DiskNote::QueueFull { limit: QUEUE_MAX } });
         has_capacity
     }
 
@@ -86,13 +87,14 @@ impl Sim {
             self.scratch.later_sends -= 1;
         }
         if self.workloads[from.index()].withheld.len() >= QUEUE_MAX as usize {
-            return self.note(from, ExtendedNote::QueueFull { limit: QUEUE_MAX });
+            return self.note(from, DiskNote::QueueFull { limit: QUEUE_MAX });
         }
         self.workloads[from.index()].withheld.push(withheld);
         // Consecutive withheld messages share one note in the trace.
-        match self.scratch.extended.last_mut().map(|event| &mut event.kind) {
-            Some(Extended::Note(ExtendedNote::MessagesWithheld { messages })) => *messages += 1,
-            _ => self.note(from, ExtendedNote::MessagesWithheld { messages: 1 }),
+        let mut kinds = self.scratch.trace.iter_mut().map(|event| &mut event.what);
+        match kinds.rfind(|kind| matches!(kind, TraceEventKind::Disk(_))) {
+            Some(TraceEventKind::Disk(DiskNote::MessagesWithheld { messages })) => *messages += 1,
+            _ => self.note(from, DiskNote::MessagesWithheld { messages: 1 }),
         }
         self.refresh_due_time(from);
     }
@@ -108,7 +110,7 @@ impl Sim {
             && withheld.awaited_write > synced_write
         {
             (withheld.message, withheld.awaited_write) = (partial, 0);
-            self.note(from, ExtendedNote::AcknowledgedSynced { end_offset });
+            self.note(from, DiskNote::AcknowledgedSynced { end_offset });
         }
         if withheld.waits_while_busy || withheld.awaited_write > synced_write {
             return Some(withheld);
@@ -124,7 +126,7 @@ impl Sim {
         let still_waiting: Vec<WithheldMessage> =
             all.into_iter().filter_map(|withheld| self.try_send_withheld(id, withheld)).collect();
         if let Ok(messages @ 1..) = u32::try_from(count - still_waiting.len()) {
-            self.note(id, ExtendedNote::MessagesReleased { messages });
+            self.note(id, DiskNote::MessagesReleased { messages });
         }
         self.workloads[id.index()].withheld = still_waiting;
     }

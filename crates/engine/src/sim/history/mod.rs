@@ -23,14 +23,9 @@
 //!
 //! No waiting plan runs until all recorded actions have been performed, even if the plan's time has passed.
 
-mod cached;
-mod released;
-
-use super::action::Action;
 use super::cluster::Sim;
 use super::command::{Command, CommandError, Placed, Plan};
 use super::trace::{Mark, MarkKind, TraceEvent, TraceEventKind};
-use cached::Cached;
 use std::collections::VecDeque;
 use std::sync::Arc;
 
@@ -52,13 +47,13 @@ pub struct History {
     /// The state before the last step that a seek replayed, so that callers can see what that step changed.
     previous_state: Option<Arc<Sim>>,
     /// The recorded actions, ordered by position.
-    actions: Cached<Vec<Placed<Action>>, Placed>,
+    actions: Vec<Placed>,
     /// How many of `actions` have been performed at the current position.
     performed: usize,
     /// The plans that have not run or been skipped yet, ordered by time.
-    plans: Cached<VecDeque<Plan<Action>>, Plan>,
+    plans: VecDeque<Plan>,
     /// The skipped plans, each with the number of steps that had completed when it was rejected, and the reason.
-    skipped: Vec<(u64, Plan<Action>, CommandError)>,
+    skipped: Vec<(u64, Plan, CommandError)>,
     /// The highest number of completed steps that the run has reached since the last new action.
     furthest_step: u64,
     /// The latest time that the run has reached since the last new action, in global microseconds.
@@ -71,24 +66,24 @@ pub struct History {
 }
 
 /// Why the cluster would reject a due plan; `None` if it would accept it.
-fn rejection(sim: &Sim, plan: &Plan<Action>) -> Option<CommandError> {
-    sim.check_action(plan.at_us.max(sim.now_us()), &plan.command).err()
+fn rejection(sim: &Sim, plan: &Plan) -> Option<CommandError> {
+    sim.check_command(plan.at_us.max(sim.now_us()), &plan.command).err()
 }
 
 impl History {
     /// A history that starts with the new cluster `sim`. As the run advances, the history performs each of `actions` at
     /// its position and each of `plans` at its time.
     #[must_use]
-    pub fn starting_from(sim: Sim, actions: Vec<Placed<Action>>, mut plans: Vec<Plan<Action>>) -> Self {
+    pub fn starting_from(sim: Sim, actions: Vec<Placed>, mut plans: Vec<Plan>) -> Self {
         plans.sort_by_key(|plan| plan.at_us);
         Self {
             checkpoints: vec![Arc::new(sim.clone())],
             spacing: SPACING,
             previous_state: None,
             sim,
-            actions: actions.into(),
+            actions,
             performed: 0,
-            plans: VecDeque::from(plans).into(),
+            plans: plans.into(),
             skipped: Vec::new(),
             furthest_step: 0,
             furthest_us: 0,
@@ -106,13 +101,13 @@ impl History {
 
     /// The recorded actions, including those after the current position.
     #[must_use]
-    pub fn actions(&self) -> &[Placed<Action>] {
+    pub fn actions(&self) -> &[Placed] {
         &self.actions
     }
 
     /// The scheduled actions that have not run or been skipped yet, ordered by time.
     #[must_use]
-    pub fn scheduled(&self) -> &[Plan<Action>] {
+    pub fn scheduled(&self) -> &[Plan] {
         // The deque is always contiguous: it is built in one piece, and `schedule` makes it contiguous again after a
         // push. Its first slice therefore holds every plan.
         let (all, wrapped) = self.plans.as_slices();
@@ -121,14 +116,14 @@ impl History {
     }
 
     /// The scheduled actions that the cluster has rejected up to the current position, with the reasons.
-    pub fn skipped(&self) -> impl Iterator<Item = (Plan<Action>, CommandError)> {
+    pub fn skipped(&self) -> impl Iterator<Item = (Plan, CommandError)> {
         let current_step = self.sim.steps();
         self.skipped.iter().filter(move |&&(step, ..)| step <= current_step).map(|&(_, plan, error)| (plan, error))
     }
 
     /// The scheduled actions that are due by `at_us` and are impossible in the current state, with the reasons. The
     /// list ends before the first action that is possible, and is empty while recorded actions remain to be replayed.
-    pub fn about_to_skip(&self, at_us: u64) -> impl Iterator<Item = (Plan<Action>, CommandError)> {
+    pub fn about_to_skip(&self, at_us: u64) -> impl Iterator<Item = (Plan, CommandError)> {
         let is_replay_finished = self.performed == self.actions.len();
         let due = self.plans.iter().take_while(move |plan| is_replay_finished && plan.at_us <= at_us);
         due.map_while(|plan| Some((*plan, rejection(&self.sim, plan)?)))
@@ -140,11 +135,11 @@ impl History {
     /// same time as the last recorded action. The original run tried the skipped action first, but a replay tries it
     /// second, when it may have become possible.
     #[must_use]
-    pub fn all_scheduled(&self) -> Vec<Plan<Action>> {
+    pub fn all_scheduled(&self) -> Vec<Plan> {
         let mut skipped = self.skipped.clone();
         if let Some(last) = self.actions.last() {
             let was_skipped_at_last_action =
-                |&(step, plan, _): &(u64, Plan<Action>, CommandError)| step <= last.step && plan.at_us >= last.at_us;
+                |&(step, plan, _): &(u64, Plan, CommandError)| step <= last.step && plan.at_us >= last.at_us;
             if skipped.iter().any(was_skipped_at_last_action) {
                 self.visit(last.step + 1, last.step + 1, |after, _| {
                     skipped.retain(|entry @ (_, plan, _)| {
@@ -153,8 +148,7 @@ impl History {
                 });
             }
         }
-        let mut plans: Vec<Plan<Action>> =
-            skipped.iter().map(|&(_, plan, _)| plan).chain(self.plans.iter().copied()).collect();
+        let mut plans: Vec<Plan> = skipped.iter().map(|&(_, plan, _)| plan).chain(self.plans.iter().copied()).collect();
         plans.sort_by_key(|plan| plan.at_us);
         plans
     }
@@ -181,7 +175,7 @@ impl History {
 
     /// The recorded action that is to be performed at the current position, if there is one.
     #[must_use]
-    pub fn next_action(&self) -> Option<Placed<Action>> {
+    pub fn next_action(&self) -> Option<Placed> {
         let position = (self.sim.steps(), self.sim.tasks_into());
         self.actions.get(self.performed).copied().filter(|placed| (placed.step, placed.tasks) == position)
     }
@@ -195,7 +189,7 @@ impl History {
 
     /// The scheduled action that the next step will perform, if any. Actions that will be skipped do not count.
     #[must_use]
-    pub fn next_scheduled(&self) -> Option<Plan<Action>> {
+    pub fn next_scheduled(&self) -> Option<Plan> {
         if self.plans.is_empty() || self.performed < self.actions.len() || self.sim.tasks_into() > 0 {
             return None;
         }
@@ -357,22 +351,22 @@ impl History {
         let planned = self.actions.drain(self.performed..).filter(|placed| placed.is_planned);
         let executed = planned.map(|placed| (placed.step, Plan { at_us: placed.at_us, command: placed.command }));
         let waiting = self.plans.iter().map(|&plan| (u64::MAX, plan));
-        let mut all: Vec<(u64, Plan<Action>)> = skipped.chain(executed).chain(waiting).collect();
+        let mut all: Vec<(u64, Plan)> = skipped.chain(executed).chain(waiting).collect();
         // Plans with the same time keep the order in which they were tried, and those that were never tried come last.
         all.sort_by_key(|&(step, plan)| (plan.at_us, step));
-        *self.plans = all.into_iter().map(|(_, plan)| plan).collect();
+        self.plans = all.into_iter().map(|(_, plan)| plan).collect();
     }
 
     /// Schedules an action, whose time must not be in the past. The run after the current position is discarded, as by
     /// [`forget_ahead`](Self::forget_ahead).
-    pub fn schedule(&mut self, plan: Plan<Action>) {
+    pub fn schedule(&mut self, plan: Plan) {
         self.forget_ahead();
         self.plans.push_back(plan);
         self.plans.make_contiguous().sort_by_key(|plan| plan.at_us);
     }
 
     /// Cancels a scheduled action.
-    pub fn unschedule(&mut self, plan: Plan<Action>) {
+    pub fn unschedule(&mut self, plan: Plan) {
         if let Some(index) = self.plans.iter().position(|&known| known == plan) {
             self.plans.remove(index);
         }
@@ -405,10 +399,10 @@ impl History {
     ///
     /// # Errors
     /// [`CommandError`] if the action cannot be executed. The history is then unchanged.
-    pub fn perform(&mut self, placed: Placed<Action>) -> Result<(), CommandError> {
+    pub fn perform(&mut self, placed: Placed) -> Result<(), CommandError> {
         let placed = Placed { step: self.sim.steps(), tasks: self.sim.tasks_into(), ..placed };
         let interrupted_marks = self.marks_of_open_step();
-        self.sim.check_action(placed.at_us, &placed.command)?;
+        self.sim.check_command(placed.at_us, &placed.command)?;
         self.discard_later_actions();
         // The action advances the clock to its own time. Impossible plans that are due before that time are skipped
         // now, as they will be in a replay.
@@ -527,16 +521,9 @@ impl History {
             TraceEventKind::Failed(..) | TraceEventKind::Ended(_) | TraceEventKind::Command(_) => false,
             _ => true,
         };
-        if !self.sim.last_step().iter().all(is_routine) || !self.sim.violations().is_empty() || self.is_extended_fault()
-        {
+        if !self.sim.last_step().iter().all(is_routine) || !self.sim.violations().is_empty() {
             self.add_marks(step);
         }
-    }
-
-    /// Whether the last step was a fault that is not a [`Command`]. Such an action appears only in the extended trace,
-    /// and not in [`Sim::last_step`].
-    fn is_extended_fault(&self) -> bool {
-        self.sim.last_trace().action().is_some_and(|action| action.is_fault())
     }
 
     /// Appends the marks of the step that has just completed: those for its trace, and one for each safety violation.
@@ -569,6 +556,7 @@ impl History {
     fn marks_of(&self, step: u64) -> Vec<Mark> {
         let mut committed = self.committed_end;
         let mut marks = Vec::new();
+        let mut disk_fault = None;
         for event in self.sim.last_step() {
             let (replica, kind) = match event.what {
                 TraceEventKind::Note(note) => match (note.role_change(), note.commit()) {
@@ -581,14 +569,18 @@ impl History {
                 },
                 TraceEventKind::Failed(..) | TraceEventKind::Ended(_) => (event.replica, MarkKind::Stopped),
                 TraceEventKind::Command(Command::Crash { replica, .. }) => (replica, MarkKind::Stopped),
-                TraceEventKind::Command(command) if command.is_fault() => (command.place(), MarkKind::Fault),
+                // A change to a disk is marked after its effects. Challenges count the commits since the last fault, so
+                // the grades of stored results depend on this order.
+                TraceEventKind::Command(command) if command.is_fault() && command.concerns_disk() => {
+                    disk_fault = Some(Mark { step, at_us: event.at_us, replica: event.replica, what: MarkKind::Fault });
+                    continue;
+                }
+                TraceEventKind::Command(command) if command.is_fault() => (event.replica, MarkKind::Fault),
                 _ => continue,
             };
             marks.push(Mark { step, at_us: event.at_us, replica, what: kind });
         }
-        if let Some(action) = self.sim.last_trace().action().filter(Action::is_fault) {
-            marks.push(Mark { step, at_us: self.sim.now_us(), replica: action.place(), what: MarkKind::Fault });
-        }
+        marks.extend(disk_fault);
         marks
     }
 

@@ -4,7 +4,7 @@
 mod tests;
 
 use crate::raft::ReplicaId;
-use crate::sim::{Action, Command, Durations, Sim};
+use crate::sim::{Command, Durations, Sim};
 use std::ops::Range;
 
 /// The user chooses the entry to damage from at most this many at the end of the log.
@@ -27,19 +27,19 @@ pub enum DiskOperation {
 
 /// The actions that apply an operation to `node`, or to all nodes for `None`. If the operation restarts nodes, the
 /// running ones are crashed first.
-pub fn actions(sim: &Sim, node: Option<ReplicaId>, operation: DiskOperation) -> Vec<Action> {
+pub fn actions(sim: &Sim, node: Option<ReplicaId>, operation: DiskOperation) -> Vec<Command> {
     let target_nodes = || sim.ids().filter(move |&id| node.is_none_or(|selected_id| selected_id == id));
     let is_restart = matches!(operation, DiskOperation::FailPower | DiskOperation::Restore | DiskOperation::Damage(_));
     let nodes_to_crash = target_nodes().filter(|&id| is_restart && sim.replica(id).is_some());
     let crashes = nodes_to_crash.map(|replica| Command::Crash { replica, keep_unflushed: false }.into());
     let action_for = |replica| match operation {
-        DiskOperation::SetDurations(durations) => Action::SetDurations { replica, durations },
-        DiskOperation::Stall(duration_us) => Action::StallDisk { replica, duration_us },
-        DiskOperation::SetSyncInterval(interval_us) => Action::SetSyncInterval { replica, interval_us },
+        DiskOperation::SetDurations(durations) => Command::SetDurations { replica, durations },
+        DiskOperation::Stall(duration_us) => Command::StallDisk { replica, duration_us },
+        DiskOperation::SetSyncInterval(interval_us) => Command::SetSyncInterval { replica, interval_us },
         DiskOperation::FailPower => Command::Restart { replica, is_wiped: false }.into(),
-        DiskOperation::BackUp => Action::TakeBackup { replica },
-        DiskOperation::Restore => Action::RestartFromBackup { replica },
-        DiskOperation::Damage(offset) => Action::RestartTruncated { replica, offset },
+        DiskOperation::BackUp => Command::TakeBackup { replica },
+        DiskOperation::Restore => Command::RestartFromBackup { replica },
+        DiskOperation::Damage(offset) => Command::RestartTruncated { replica, offset },
     };
     crashes.chain(target_nodes().map(action_for)).collect()
 }

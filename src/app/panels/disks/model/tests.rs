@@ -26,7 +26,7 @@ fn elected(family: Family, seed: u64) -> (Session, ReplicaId) {
 }
 
 fn act(session: &mut Session, node: Option<ReplicaId>, act: DiskOperation) {
-    session.perform_all(&actions(session.sim(), node, act)).unwrap();
+    session.act_all(&actions(session.sim(), node, act)).unwrap();
 }
 
 fn write(session: &mut Session, replica: ReplicaId, value: u64) {

@@ -2,10 +2,10 @@
 
 use crate::app::common::view::message_filter::EventFilter;
 use crate::app::common::view::wording;
-use crate::explain::{Explanation, Trigger, explain_step};
+use crate::explain::{Explanation, Trigger, explain};
 use crate::raft::{NoteCategory, Traffic, Verdict};
 use crate::session::Session;
-use crate::sim::{StepTrace, TraceEventKind};
+use crate::sim::{TraceEvent, TraceEventKind};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct EventLine {
@@ -22,8 +22,8 @@ pub struct EventLine {
 }
 
 impl EventFilter {
-    fn accepts(&self, explanation: &Explanation, trace: StepTrace<'_>) -> bool {
-        let event_kinds = || trace.events.iter().map(|event| event.what);
+    fn accepts(&self, explanation: &Explanation, trace: &[TraceEvent]) -> bool {
+        let event_kinds = || trace.iter().map(|event| event.what);
         let has_note = |categories: &[NoteCategory]| {
             event_kinds()
                 .any(|kind| matches!(kind, TraceEventKind::Note(note) if categories.contains(&note.summary().theme)))
@@ -45,13 +45,12 @@ impl EventFilter {
             5 => has_note(&[NoteCategory::Log, NoteCategory::TRUNCATION, NoteCategory::WRITE_ACCEPTED]),
             6 => {
                 matches!(explanation.trigger, Trigger::Command(_))
-                    || trace.action().is_some()
                     || event_kinds().any(|kind| matches!(kind, TraceEventKind::Failed(..) | TraceEventKind::Ended(_)))
             }
             7 => event_kinds().any(|kind| matches!(kind, TraceEventKind::Call(_))),
             _ => true,
         };
-        matches_kind && self.replica.is_none_or(|id| trace.involves(id))
+        matches_kind && self.replica.is_none_or(|id| trace.iter().any(|event| event.replica == id))
     }
 }
 
@@ -61,10 +60,10 @@ pub fn events(session: &Session, filter: &EventFilter, past_limit: usize, future
     // The current step counts even if it is still *open*, which means that only some of its tasks have run.
     let position = session.begun();
     let search_text = filter.search.trim().to_lowercase();
-    let to_line = |(step, trace): (u64, StepTrace<'_>)| {
+    let to_line = |(step, trace): (u64, &[TraceEvent])| {
         let is_unfinished = session.is_open() && step == position;
-        let explanation = explain_step(trace, is_unfinished);
-        let at_us = trace.at_us()?;
+        let explanation = explain(trace, is_unfinished);
+        let at_us = trace.first()?.at_us;
         if !filter.accepts(&explanation, trace) {
             return None;
         }

@@ -7,7 +7,7 @@ use crate::app::common::view::wording::{self, language};
 use crate::decision::Replay;
 use crate::raft::{AnyNote, Ballot, NoteCategory, Replica, ReplicaId, RoleKind, Status, Verdict};
 use crate::session::Session;
-use crate::sim::{EventName, ExtendedNote, InputSource, Sim, TraceEventKind, notes_of};
+use crate::sim::{DiskNote, EventName, InputSource, Sim, TraceEventKind, disk_notes_of, notes_of};
 use crate::text::{Phrases, Sentence};
 use crate::tr;
 
@@ -149,10 +149,9 @@ impl NodeChange<'_> {
         let follower_progress = |sim: &Sim| {
             Some(sim.replica(id)?.peers()?.iter().map(|peer| (peer.matched, peer.next)).collect::<Vec<_>>())
         };
-        let is_waiting_note =
-            |(_, note)| matches!(note, ExtendedNote::TaskQueued { .. } | ExtendedNote::NodeBusy { .. });
+        let is_waiting_note = |(_, note)| matches!(note, DiskNote::TaskQueued { .. } | DiskNote::NodeBusy { .. });
         match self.sent_verdicts().count() {
-            _ if after.last_trace().notes().any(is_waiting_note) => tr!("preview-busy"),
+            _ if disk_notes_of(after.last_step()).any(is_waiting_note) => tr!("preview-busy"),
             _ if follower_progress(before) != follower_progress(after) => tr!("preview-progress"),
             // `campaign` is the pending election timeout, which changes when the timer is reset.
             _ if self.new_status.role == self.old_status.role && before.campaign(id) != after.campaign(id) => {
@@ -195,9 +194,9 @@ pub fn previews(session: &Session, events: &[NextEvent]) -> Vec<String> {
     let phrases = wording::phrases(session);
     let preview = |next_event: &NextEvent| {
         let (replay, id) = (Replay::of_pending_event(session, next_event.name)?, next_event.name.place());
-        let told_inputs = replay.inputs.iter().filter(|input| input.is_trigger || is_notable(input.after.last_trace()));
+        let told_inputs = replay.inputs.iter().filter(|input| input.is_trigger || is_notable(input.after.last_step()));
         let clauses = told_inputs.filter_map(|input| {
-            if input.source == InputSource::Message(id) && !is_notable(input.after.last_trace()) {
+            if input.source == InputSource::Message(id) && !is_notable(input.after.last_step()) {
                 Some(tr!("preview-one", node = language().who(id), effect = tr!("preview-own-fetch")))
             } else {
                 preview_sentence(phrases, &input.before, &input.after, next_event.name)

@@ -11,7 +11,7 @@ use crate::raft::{ExecutorMode, Family, Fault, ProtocolSettings, ReplicaId, Role
 use crate::scenario::Run;
 use crate::seeds::{is_quick, sample};
 use crate::session::Session;
-use crate::sim::{Action, Command, Durations, Stream, SyncMode, TraceEventKind, scale};
+use crate::sim::{Command, Durations, Stream, SyncMode, TraceEventKind, scale};
 use std::cell::Cell;
 
 fn cluster(family: Family, mode: ExecutorMode, seed: u8) -> Session {
@@ -44,7 +44,7 @@ fn random_runs(check: impl Fn(&Session, ReplicaId, &str)) {
             cluster(family, if seed % 2 == 0 { ExecutorMode::SeparateEvents } else { ExecutorMode::OnePoll }, seed);
         if seed >= 4 {
             let slow_sync = DiskOperation::SetDurations(Durations::new(40_000, 0, 0, SyncMode::Blocking));
-            session.perform_all(&actions(session.sim(), None, slow_sync)).unwrap();
+            session.act_all(&actions(session.sim(), None, slow_sync)).unwrap();
         }
         let mut stream = Stream::of_link(seed.into(), ReplicaId(0), ReplicaId(1));
         for turn in 0..200 {
@@ -136,7 +136,7 @@ fn the_past_rows_survive_a_cancellation_its_undo_and_a_link() {
         let TaskList { past, waiting, .. } = list(&session, node);
         assert_eq!(list(&Session::from_run(session.run()).unwrap(), node).past, past, "press {press}");
         let number = waiting.last().unwrap().number.try_into().unwrap();
-        session.perform_all(&[Command::Cancel { replica: node, number }]).unwrap();
+        session.act_all(&[Command::Cancel { replica: node, number }]).unwrap();
         assert!(list(&session, node).past.contains(past.last().unwrap()), "press {press}");
         session.undo();
         assert_eq!(list(&session, node).past, past, "press {press}");
@@ -203,7 +203,7 @@ fn any_waiting_task_can_fail_and_its_link_shows_the_stopped_driver() {
         }
         for Row { number, .. } in list(session, node).waiting {
             let mut session = session.detached();
-            session.perform(Action::FailTask { replica: node, number: number.try_into().unwrap() }).expect(context);
+            session.act(Command::FailTask { replica: node, number: number.try_into().unwrap() }).expect(context);
             let reopened = Session::from_run(Run::from_link(&session.run().to_link()).unwrap().unwrap()).unwrap();
             assert!(reopened.sim().fault(node).is_some() && reopened.sim().replica(node).is_none(), "{context}");
             let failed = list(&reopened, node);
@@ -225,7 +225,7 @@ fn any_waiting_task_can_fail_and_its_link_shows_the_stopped_driver() {
 #[test]
 fn a_full_executor_outside_a_simulation_is_still_called_full() {
     let language = wording::language();
-    let sentence = language.fault(ReplicaId(0), Fault::ExecutorFull);
+    let sentence = language.fault(ReplicaId(0), Fault::TaskFailed);
     assert!(sentence.plain(&[]).contains("queue is full"));
 }
 

@@ -8,7 +8,7 @@ use crate::app::panels::executor::view::picture::{Picture, Subject};
 use crate::app::stage::run::model::effect::Effect;
 use crate::label;
 use crate::raft::{TaskKind, TimerKind};
-use crate::sim::{Action, Command};
+use crate::sim::Command;
 use gloo_events::EventListener;
 use std::rc::Rc;
 use web_sys::Element;
@@ -128,7 +128,7 @@ pub fn TaskQueue(QueueProps { picture, index, on_effect }: &QueueProps) -> Html 
         };
         let is_selected = *selected_task == Some(number);
         let select = selected_task.setter();
-        let action_button = |text: String, action: Action| {
+        let action_button = |text: String, action: Command| {
             let queue_ref = queue_ref.clone();
             let onclick = on_effect.reform(move |_| {
                 // The button disappears with its task, and would take the keyboard's focus along.
@@ -151,7 +151,7 @@ pub fn TaskQueue(QueueProps { picture, index, on_effect }: &QueueProps) -> Html 
                     <p class="buttons small">
                         { action_button(label!("executor-cancel"), Command::Cancel { replica, number }.into()) }
                         if !list.is_blocked {
-                            { action_button(label!("executor-fail"), Action::FailTask { replica, number }) }
+                            { action_button(label!("executor-fail"), Command::FailTask { replica, number }) }
                         }
                     </p>
                 }

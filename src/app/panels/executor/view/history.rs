@@ -26,7 +26,7 @@ fn interrupted_events(session: &Session, position: u64) -> Option<Vec<TraceEvent
 /// The run's recent trace events, up to its current moment.
 pub fn recent_events(session: &Session) -> Vec<TraceEvent> {
     let mut events = Vec::new();
-    for (position, trace) in session.recent().rev().skip_while(|&(position, _)| position > session.begun()) {
+    for (position, trace) in session.traces().rev().skip_while(|&(position, _)| position > session.begun()) {
         events.extend(trace.iter().rev());
         events.extend(interrupted_events(session, position).into_iter().flatten().rev());
         if events.len() >= HISTORY_EVENTS_MAX {
@@ -86,7 +86,7 @@ impl<'a> NodeHistory<'a> {
                 {
                     history.unhandled.push(Arrival { id: (from, node, number), from, summary, at_us });
                 }
-                TraceEventKind::Task { number, kind, queued_for_us } => {
+                TraceEventKind::Task { number, kind, queued_for_us, .. } => {
                     let message = history.take_message(kind, at_us.saturating_sub(queued_for_us));
                     let is_unrelated =
                         |later: &TraceEvent| starts_other_work(later) || later.replica != node || later.at_us != at_us;

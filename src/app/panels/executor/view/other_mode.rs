@@ -8,7 +8,7 @@ use super::history::HISTORY_EVENTS_MAX;
 use super::queues::{ExecutorSnapshot, Executors};
 use crate::raft::ExecutorMode;
 use crate::session::Session;
-use crate::sim::{Action, Command, Digests, EventName, NextEvent, Placed, Sim, StepTrace, TraceEvent, TraceEventKind};
+use crate::sim::{Command, Digests, EventName, NextEvent, Placed, Sim, TraceEvent, TraceEventKind};
 
 /// The longest run that is mirrored, in events. Stepping back replays the mirror from the start.
 pub const EVENTS_MAX: u64 = 100_000;
@@ -32,9 +32,10 @@ pub struct Comparison {
     pub has_diverged: bool,
 }
 
-/// Advances the mirror through the event that starts with `cause` in the original run, and appends to `trace`. A
+/// Advances the mirror through a step of the original run, and appends to `trace`. A
 /// `task_limit` above 0 stops after that many of the event's tasks.
-fn mirror_event(sim: &mut Sim, cause: &TraceEvent, task_limit: u32, trace: &mut Vec<TraceEvent>) {
+fn mirror_step(sim: &mut Sim, step: &[TraceEvent], task_limit: u32, trace: &mut Vec<TraceEvent>) {
+    let Some(cause) = step.first() else { return };
     let is_delivery = |next_event: &NextEvent| matches!(next_event.name, EventName::Delivery { .. });
     // The mirror must run every event that is not later than `cause`. Simultaneous events are ordered by node, and at
     // one node, timers and tasks precede deliveries. A command precedes them all.
@@ -60,42 +61,23 @@ fn mirror_event(sim: &mut Sim, cause: &TraceEvent, task_limit: u32, trace: &mut 
         }
     }
     if let TraceEventKind::Command(command) = cause.what
-        // Task numbers mean nothing in the other mode.
-        && !matches!(command, Command::Cancel { .. } | Command::RunNow { event: EventName::Task { .. } })
-        && sim.apply(Placed::by_hand(sim.steps(), cause.at_us, command)).is_ok()
+        && let Some(command) = mirrored_command(sim, command)
+        && sim.perform(Placed::manual(sim.steps(), cause.at_us, command)).is_ok()
     {
         trace.extend_from_slice(sim.last_step());
     }
 }
 
-/// The same action for the mirror. Task numbers differ there, so failing a task fails the node's next one.
-fn mirrored_action(sim: &Sim, action: Action) -> Option<Action> {
-    let Action::FailTask { replica, .. } = action else { return Some(action) };
-    let &(_, task_number, _) = sim.raft_client(replica)?.queue().first()?;
-    Some(Action::FailTask { replica, number: task_number.try_into().ok()? })
-}
-
-/// Repeats a step of the original run in the mirror. The step is an action such as a disk stall, an ordinary event, or
-/// the end of some disk work, which only the `extended` trace records. For `task_limit`, see [`mirror_event`].
-fn mirror_step(sim: &mut Sim, step: StepTrace<'_>, task_limit: u32, trace: &mut Vec<TraceEvent>) {
-    if let Some((action, at_us)) = step.action().zip(step.at_us()) {
-        while sim.next_due_us() < at_us && sim.step() {}
-        let counterpart = mirrored_action(sim, action);
-        if counterpart.is_some_and(|action| sim.perform(Placed::manual(sim.steps(), at_us, action)).is_ok()) {
-            trace.extend_from_slice(sim.last_step());
+/// The same command for the mirror. Task numbers mean nothing there, so failing a task fails the node's next one, and
+/// other commands that name a task have no counterpart.
+fn mirrored_command(sim: &Sim, command: Command) -> Option<Command> {
+    match command {
+        Command::Cancel { .. } | Command::RunNow { event: EventName::Task { .. } } => None,
+        Command::FailTask { replica, .. } => {
+            let &(_, task_number, _) = sim.raft_client(replica)?.queue().first()?;
+            Some(Command::FailTask { replica, number: task_number.try_into().ok()? })
         }
-    } else if let Some(cause) = step.events.first() {
-        mirror_event(sim, cause, task_limit, trace);
-    } else if let Some(end_of_work) = step.extended.first().map(|event| (event.at_us, event.replica)) {
-        while let Some(next) =
-            sim.next_event().map(|event| (event.at_us, event.replica)).filter(|&next| next <= end_of_work)
-        {
-            sim.step();
-            trace.extend_from_slice(sim.last_step());
-            if next == end_of_work {
-                break;
-            }
-        }
+        _ => Some(command),
     }
 }
 
@@ -145,7 +127,7 @@ impl Mirror {
         let (mut mirror_sim, original_sim) = (self.sim.clone(), session.sim());
         let mut trace = Vec::new();
         if session.begun() > 0 {
-            mirror_step(&mut mirror_sim, session.last_trace(), original_sim.tasks_into(), &mut trace);
+            mirror_step(&mut mirror_sim, session.last_step(), original_sim.tasks_into(), &mut trace);
         }
         // In the middle of an event (`is_open`), a difference does not count as divergence.
         let is_same_state = original_sim.sent() == mirror_sim.sent()

@@ -89,7 +89,7 @@ fn passing_task(session: &Session, node: ReplicaId, list: &TaskList) -> Option<R
         return None;
     }
     let number = session.last_step().iter().find_map(|event| match event.what {
-        TraceEventKind::Task { number, kind: TaskKind::Message(_), queued_for_us: 0 } if event.replica == node => {
+        TraceEventKind::Task { number, kind: TaskKind::Message(_), queued_for_us: 0, .. } if event.replica == node => {
             Some(number)
         }
         _ => None,

@@ -106,9 +106,7 @@ fn next_message_offer(sim: &Sim, event: &EventView) -> Option<Offer> {
 
 fn holds_or_duplicates(offer: &Offer) -> bool {
     let Effect::Perform(actions) = &offer.effect else { return false };
-    actions
-        .iter()
-        .any(|action| matches!(action.as_command(), Some(Command::SetHeld { .. } | Command::Duplicate { .. })))
+    actions.iter().any(|action| matches!(action, Command::SetHeld { .. } | Command::Duplicate { .. }))
 }
 
 fn event_card(run: RunContext<'_>, session: &Session, event: EventView) -> Inspection {
@@ -188,9 +186,9 @@ fn list_of_requests(run: RunContext<'_>, subject: Selected) -> Option<Sentence> 
 /// Whether an offer of the card makes a button with these commands redundant.
 fn offers_same_command(offer: &Offer, commands: &[Command]) -> bool {
     let Effect::Perform(actions) = &offer.effect else { return false };
-    let ([action], &[command]) = (actions.as_slice(), commands) else { return false };
+    let (&[offered], &[command]) = (actions.as_slice(), commands) else { return false };
     let is_write = |command| matches!(command, Command::ClientRequest { .. });
-    action.as_command().is_some_and(|offered| offered == command || is_write(offered) && is_write(command))
+    offered == command || is_write(offered) && is_write(command)
 }
 
 impl Inspection {

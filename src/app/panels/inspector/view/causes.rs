@@ -69,7 +69,7 @@ impl Thread {
         }
         // Forwards: whatever is sent on delivery of the message, or of one of its consequences, is a consequence.
         for (step, trace) in session.traces().take_while(|&(step, _)| step <= position) {
-            let Some(message_id) = delivered_message(trace.events) else { continue };
+            let Some(message_id) = delivered_message(trace) else { continue };
             if message_id == selected_message {
                 causal_chain.arrived = Some(step);
             }

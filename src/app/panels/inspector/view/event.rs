@@ -18,7 +18,7 @@ use crate::decision::{Decision, Replay, deciding_check, verdict};
 use crate::raft::checks::{Check, RuleName};
 use crate::session::Session;
 use crate::sim::{
-    Command, EventName, FlightName, HandledInput, InputSource, Sim, StepTrace, TraceEventKind, client_number, notes_of,
+    Command, EventName, FlightName, HandledInput, InputSource, Sim, TraceEventKind, client_number, notes_of,
 };
 use crate::text::Sentence;
 use crate::{label, tr};
@@ -151,7 +151,7 @@ fn effects_in_order(session: &Session, replay: &Replay, name: EventName) -> Sent
             if input.is_trigger {
                 effect_sentence(session, input, name)
             } else {
-                wording::describe_input(session, input.after.last_trace(), false)
+                wording::describe_input(session, input.after.last_step(), false)
             }
         }),
     )
@@ -160,14 +160,13 @@ fn effects_in_order(session: &Session, replay: &Replay, name: EventName) -> Sent
 /// Says what the event's own input does, by expanding its preview in *Next events* into a full sentence.
 fn effect_sentence(session: &Session, input: &HandledInput, name: EventName) -> Sentence {
     let HandledInput { before, after, source, .. } = input;
-    let (id, trace) = (name.place(), after.last_trace());
+    let (id, trace) = (name.place(), after.last_step());
     // A preview does not explain a fatal error, or why a node has sent a message to itself.
     let preview = preview_sentence(wording::phrases(session), before, after, name)
         .filter(|_| after.fault(id).is_none() && *source != InputSource::Message(id));
     let Some(effect) = preview else {
-        let command_count =
-            trace.events.iter().take_while(|event| matches!(event.what, TraceEventKind::Command(_))).count();
-        return wording::describe_input(session, StepTrace::new(&trace.events[command_count..], trace.extended), false);
+        let command_count = trace.iter().take_while(|event| matches!(event.what, TraceEventKind::Command(_))).count();
+        return wording::describe_input(session, &trace[command_count..], false);
     };
     let effect = tr!("inspector-effect", effect = effect).capital();
     let keeps_timer = Decision::about(input).is_some_and(|decision| decision.keeps_timer(before, after));
@@ -214,7 +213,7 @@ pub fn event_view(session: &Session, name: EventName, hides_effect: bool) -> Opt
     }
     let without_copy_flag =
         |name| message_of(name).map_or(name, |(from, to, number, _)| (from, to, number, false).into());
-    let past_steps = session.recent().rev().skip_while(|&(step, _)| step > session.begun());
+    let past_steps = session.traces().rev().skip_while(|&(step, _)| step > session.begun());
     past_steps
         .filter(|(_, trace)| triggering_event(trace).map(without_copy_flag) == Some(without_copy_flag(name)))
         .filter_map(|(step, _)| past_event(session, step))

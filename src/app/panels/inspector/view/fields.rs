@@ -160,7 +160,7 @@ pub fn message(session: &Session, delivery: &EventName) -> Option<MessageView> {
         _ => None,
     };
     let (step, summary) =
-        session.recent().find_map(|(step, trace)| Some((step, trace.iter().find_map(summary_if_sent)?)))?;
+        session.traces().find_map(|(step, trace)| Some((step, trace.iter().find_map(summary_if_sent)?)))?;
     let sim_after_send = session.after_step(step)?;
     in_flight(session, &sim_after_send, delivery).or_else(|| {
         // The network lost the message at once, so it was never in flight.

@@ -8,17 +8,17 @@ use crate::app::stage::run::model::context::RunContext;
 use crate::app::stage::run::model::effect::Effect;
 use crate::label;
 use crate::session::Session;
-use crate::sim::{Action, CommandError, Plan};
+use crate::sim::{CommandError, Plan};
 use crate::text::Sentence;
 use yew::prelude::*;
 
 pub fn schedule_section(run: RunContext<'_>, session: &Session, on_effect: &Callback<Effect>) -> Html {
-    let describe = |plan: &Plan<Action>, error: Option<&CommandError>| {
+    let describe = |plan: &Plan, error: Option<&CommandError>| {
         wording::phrases(session).scheduled(plan.at_us, wording::action_sentence(session, &plan.command), error)
     };
     let pending_items = session.scheduled().iter().map(|plan| (describe(plan, None), Some(*plan)));
     let skipped_items = session.skipped().map(|(plan, error)| (describe(&plan, Some(&error)), None));
-    let list_item = |(description, pending_plan): (Sentence, Option<Plan<Action>>)| {
+    let list_item = |(description, pending_plan): (Sentence, Option<Plan>)| {
         html! {
             <li>
                 { wording::plain(session, &description) }

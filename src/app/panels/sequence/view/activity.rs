@@ -7,7 +7,7 @@ use crate::app::common::view::wording::{self, language};
 use crate::label;
 use crate::raft::{ReplicaId, TaskKind};
 use crate::session::Session;
-use crate::sim::{ExtendedNote, MarkKind, WorkKind};
+use crate::sim::{DiskNote, MarkKind, WorkKind, disk_notes_of};
 
 /// A sync, an apply or a snapshot.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -47,8 +47,8 @@ pub struct Activity {
 fn work_spans(session: &Session, first_step: u64, last_step: u64) -> Vec<WorkSpan> {
     let mut spans: Vec<WorkSpan> = Vec::new();
     for (step, trace) in session.traces().filter(|(step, _)| (first_step..=last_step).contains(step)) {
-        for (node, note) in trace.notes() {
-            if let ExtendedNote::WorkStarted { work: kind, is_blocking, .. } = note {
+        for (node, note) in disk_notes_of(trace) {
+            if let DiskNote::WorkStarted { work: kind, is_blocking, .. } = note {
                 spans.push(WorkSpan {
                     node,
                     kind,
@@ -57,7 +57,7 @@ fn work_spans(session: &Session, first_step: u64, last_step: u64) -> Vec<WorkSpa
                     end_step: None,
                     text: work_name(kind),
                 });
-            } else if let ExtendedNote::WorkFinished { work: kind, duration_us } = note {
+            } else if let DiskNote::WorkFinished { work: kind, duration_us } = note {
                 let text = format!("{} {}", work_name(kind), format_duration(duration_us));
                 match spans.iter_mut().find(|span| (span.node, span.kind, span.end_step) == (node, kind, None)) {
                     Some(span) => (span.end_step, span.text) = (Some(step), text),

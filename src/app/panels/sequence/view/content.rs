@@ -123,8 +123,8 @@ fn visible_events(session: &Session, max_events: usize, hidden_kinds: TrafficKin
         step == current_step || kinds.clone().next().is_none() || kinds.any(|kind| !hidden_kinds.has(kind))
     };
     let future_events: Vec<_> =
-        session.recent().skip_while(|&(step, _)| step <= current_step).filter(is_shown).take(max_events).collect();
-    let past_events = session.recent().rev().skip_while(|&(step, _)| step > current_step).filter(is_shown);
+        session.traces().skip_while(|&(step, _)| step <= current_step).filter(is_shown).take(max_events).collect();
+    let past_events = session.traces().rev().skip_while(|&(step, _)| step > current_step).filter(is_shown);
     // After a rewind, later events are known too. They get a third of the diagram, or more if the past is short.
     let mut events: Vec<_> = past_events.take(max_events - future_events.len().min(max_events / 3)).collect();
     events.reverse();
@@ -194,7 +194,7 @@ pub fn sequence(session: &Session, max_events: usize, hidden_kinds: TrafficKinds
         }
     };
     let event = |&(step, trace): &(u64, &[TraceEvent])| {
-        Some(Event { step, at_us: session.trace_at(step)?.at_us()?, note: timer_or_command(session, trace) })
+        Some(Event { step, at_us: session.trace_at(step)?.first()?.at_us, note: timer_or_command(session, trace) })
     };
     let [first_step, last_step] =
         [shown_events.first(), shown_events.last()].map(|event| event.map_or(0, |&(step, _)| step));

@@ -40,7 +40,7 @@ pub fn ending_options(
         let future = &lookahead.session;
         let position = future.position();
         if !milestones.is_empty()
-            || is_notable(future, position, future.last_trace())
+            || is_notable(future, position, future.last_step())
             || future.first_lost_heartbeat(position).is_some()
         {
             texts.insert(position, option_text(future));

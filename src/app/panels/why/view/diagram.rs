@@ -8,7 +8,7 @@ use crate::app::panels::sequence::view::content::{self, End, Message, Sequence, 
 use crate::app::panels::sequence::view::geometry::Marker;
 use crate::cause::{Chain, Event, Hop, Link, Topic};
 use crate::session::Session;
-use crate::sim::{Action, Command};
+use crate::sim::Command;
 use crate::text::Sentence;
 use crate::tr;
 
@@ -46,11 +46,11 @@ fn caption(session: &Session, chain_link: &Link) -> Sentence {
         Event::Violated => tr!("caption-violated"),
         Event::Stalled => tr!("caption-stalled"),
         Event::Fault { .. } | Event::Other => match action_at(session, chain_link.step) {
-            Some(Action::Command(Command::Crash { .. })) => tr!("sequence-crash"),
-            Some(Action::Command(Command::Restart { .. })) => tr!("sequence-restart"),
-            Some(Action::Command(Command::Pause { .. })) => tr!("sequence-pause"),
-            Some(Action::Command(Command::Resume { .. })) => tr!("sequence-resume"),
-            Some(Action::Command(Command::Partition { .. })) => tr!("caption-partition"),
+            Some(Command::Crash { .. }) => tr!("sequence-crash"),
+            Some(Command::Restart { .. }) => tr!("sequence-restart"),
+            Some(Command::Pause { .. }) => tr!("sequence-pause"),
+            Some(Command::Resume { .. }) => tr!("sequence-resume"),
+            Some(Command::Partition { .. }) => tr!("caption-partition"),
             _ if chain_link.is_cause => tr!("caption-fault"),
             _ => Sentence::default(),
         },

@@ -6,10 +6,10 @@
 use crate::app::common::view::inputs::as_if_scheduled;
 use crate::app::common::view::wording;
 use crate::cause::{Hop, LeaderProtection, main_input};
-use crate::explain::{Explanation, Trigger, explain_step};
+use crate::explain::{Explanation, Trigger, explain};
 use crate::raft::{AnyNote, ReplicaId, RoleKind};
 use crate::session::Session;
-use crate::sim::{Command, EventName, InputSource, StepTrace, TraceEvent, TraceEventKind, notes_of};
+use crate::sim::{Command, EventName, InputSource, TraceEvent, TraceEventKind, inputs_of, notes_of};
 use crate::text::{Part, Sentence};
 use crate::{label, tr};
 
@@ -52,7 +52,7 @@ pub(super) fn to_clause(mut text: Sentence) -> Sentence {
 pub(super) fn describe_note(session: &Session, step: u64, node: ReplicaId, note: AnyNote) -> Sentence {
     let mut sentence = Sentence::default();
     session.visit_traces(step, step, &mut |_, trace| {
-        let input = trace.inputs().into_iter().find(|input| notes_of(&input.events).any(|other| other == note));
+        let input = inputs_of(trace).into_iter().find(|input| notes_of(&input.events).any(|other| other == note));
         sentence = wording::step_phrases(session, &input.unwrap_or_default().events).note(node, &note);
     });
     to_clause(sentence)
@@ -70,7 +70,7 @@ pub(super) fn describe_protection(node: ReplicaId, note: AnyNote, protection: Le
 
 /// Says why a node rejected a request in this event.
 pub(super) fn describe_rejection(session: &Session, event: &TraceEvent) -> Sentence {
-    let explanation = explain_step(StepTrace::new(std::slice::from_ref(event), &[]), /* is_open */ false);
+    let explanation = explain(std::slice::from_ref(event), /* is_open */ false);
     let trigger = Trigger::Task { replica: event.replica, kind: None };
     to_clause(wording::phrases(session).step(&Explanation { trigger, ..explanation }))
 }
@@ -98,11 +98,11 @@ pub(super) fn describe(session: &Session, step: u64, sent_hop: Option<Hop>) -> S
     let mut sentence = Sentence::default();
     session.visit_traces(step, step, &mut |_, step_trace| {
         let input = main_input(step_trace, sent_hop);
-        let original_trace = input.trace();
-        let events: Vec<TraceEvent> = original_trace.events.iter().filter_map(as_scheduled_event).collect();
-        let trace = StepTrace::new(&events, original_trace.extended);
+        let original_trace = &input.events;
+        let events: Vec<TraceEvent> = original_trace.iter().filter_map(as_scheduled_event).collect();
+        let trace = events.as_slice();
         let Explanation { trigger, why: cause_note, then: effect_note, fault, refused: refusal, .. } =
-            explain_step(trace, is_unfinished);
+            explain(trace, is_unfinished);
         // A node that restarts as a candidate or a resigned leader has a note that says so, which explains more than
         // the restart itself.
         let resumed_role_note = events.iter().find_map(|event| {
@@ -115,7 +115,9 @@ pub(super) fn describe(session: &Session, step: u64, sent_hop: Option<Hop>) -> S
                 wording::phrases(session).note(replica, &note)
             }
             (Trigger::Began, _) => wording::describe_input(session, original_trace, is_unfinished),
-            _ if fault.is_some() || refusal.is_some() || trace.action().is_some() => {
+            _ if fault.is_some() || refusal.is_some() => wording::describe_input(session, trace, is_unfinished),
+            // What a disk has lost is in the notes.
+            (Trigger::Command(command), _) if command.concerns_disk() => {
                 wording::describe_input(session, trace, is_unfinished)
             }
             (Trigger::Command(command), _) => wording::action_sentence(session, &command.into()),
@@ -125,7 +127,7 @@ pub(super) fn describe(session: &Session, step: u64, sent_hop: Option<Hop>) -> S
                 let timeout = first_change.filter(|&first| {
                     input.source == InputSource::Timer && note.role_change().is_some() && first != note
                 });
-                let phrases = wording::step_phrases(session, original_trace.events);
+                let phrases = wording::step_phrases(session, original_trace);
                 phrases.join(timeout.into_iter().chain([note]).map(|note| phrases.note(node, &note)))
             }
             (_, None) => wording::describe_input(session, trace, is_unfinished),

@@ -6,7 +6,7 @@ use crate::app::common::view::wording::{self, language};
 use crate::cause::{Factor, FactorKind, Part, Premise};
 use crate::raft::{ReplicaId, ReplicaSet};
 use crate::session::Session;
-use crate::sim::{Action, Command, Groups, PPM, SyncMode};
+use crate::sim::{Command, Groups, PPM, SyncMode};
 use crate::text::Sentence;
 use crate::{label, tr};
 
@@ -115,21 +115,21 @@ pub(super) fn sentence(session: &Session, factor: &Factor) -> Sentence {
     // A lasting condition, such as a slow link, is completed below with when it began. A single event, such as a crash,
     // returns its sentence at once.
     let condition = match (action, factor.kind) {
-        (Action::Command(Command::SetLink { conditions, .. }), FactorKind::MessageLoss) => {
+        (Command::SetLink { conditions, .. }, FactorKind::MessageLoss) => {
             tr!(
                 "cause-loss-rate",
                 percent = conditions.loss_ppm.div_ceil(PPM / 100),
                 links = affected_links(session, factor)
             )
         }
-        (Action::Command(Command::SetLink { conditions, .. }), _) => {
+        (Command::SetLink { conditions, .. }, _) => {
             tr!(
                 "cause-latency",
                 duration = duration_text(conditions.latency_max_us),
                 links = affected_links(session, factor)
             )
         }
-        (Action::SetDurations { durations, .. }, kind) => {
+        (Command::SetDurations { durations, .. }, kind) => {
             let (message_id, duration_us) = match kind {
                 FactorKind::SyncTime if durations.sync_mode == SyncMode::Background => {
                     ("cause-background-sync-time", durations.sync_us)
@@ -145,19 +145,19 @@ pub(super) fn sentence(session: &Session, factor: &Factor) -> Sentence {
                 entry_word = phrases.terminology().entry
             )
         }
-        (Action::SetSyncInterval { interval_us, .. }, _) => {
+        (Command::SetSyncInterval { interval_us, .. }, _) => {
             tr!("cause-sync-interval", nodes = nodes, duration = duration_text(interval_us))
         }
         (_, FactorKind::BlockedLinks) => tr!("cause-blocked", links = affected_links(session, factor)),
         (_, FactorKind::DroppedMessages) => {
             return tr!("cause-dropped", count = factor.parts.len(), links = affected_links(session, factor));
         }
-        (Action::Command(Command::Partition { groups }), _) => {
+        (Command::Partition { groups }, _) => {
             return tr!("cause-partition", sides = partition_sides(session, groups));
         }
-        (Action::Command(_), FactorKind::Crash) => return tr!("cause-crash", node = language().who(action.place())),
-        (Action::RestartFromBackup { replica }, _) => return tr!("cause-restored", node = language().who(replica)),
-        (Action::RestartTruncated { replica, .. }, _) => {
+        (Command::Crash { .. }, _) => return tr!("cause-crash", node = language().who(action.place())),
+        (Command::RestartFromBackup { replica }, _) => return tr!("cause-restored", node = language().who(replica)),
+        (Command::RestartTruncated { replica, .. }, _) => {
             return tr!("cause-restarted-damaged", node = language().who(replica));
         }
         _ => return to_clause(wording::action_sentence(session, &action)),

@@ -169,7 +169,7 @@ fn applied_rule(session: &Session, topic: Topic, chain_link: &Link) -> Option<&'
     };
     let mut rule = None;
     session.visit_traces(chain_link.step, chain_link.step, &mut |_, trace| {
-        let rule_of_note = trace.events.iter().find_map(|event| match event.what {
+        let rule_of_note = trace.iter().find_map(|event| match event.what {
             TraceEventKind::Note(note) if describes_event(&note) => Some(language().rule_of(&note)),
             _ => None,
         });
@@ -276,7 +276,7 @@ fn rivalry_reason(session: &Session, term: u32) -> String {
     let mut told = ReplicaSet::default();
     let mut timed_out = ReplicaSet::default();
     let mut candidates = ReplicaSet::default();
-    for (_, trace) in session.recent() {
+    for (_, trace) in session.traces() {
         let is_forced = trace.iter().any(|event| matches!(event.what, TraceEventKind::Command(Command::RunNow { .. })));
         for event in trace {
             let node = event.replica;

@@ -14,7 +14,7 @@ use crate::outcome::candidate_status::candidate_status;
 use crate::raft::{Payload, ReplicaId, ReplicaSet, RoleKind, Value};
 use crate::requests::{OpenRequest, Request};
 use crate::session::Session;
-use crate::sim::{Action, Property};
+use crate::sim::{Command, Property};
 use crate::text::{Part, Referent, Sentence};
 use crate::{label, tr};
 
@@ -137,7 +137,7 @@ pub fn title(inquiry: &Inquiry, cause_chain: &Chain) -> Sentence {
 }
 
 /// The user's action that is event number `step`, if there is one. An action is stored with the position before it.
-pub(super) fn action_at(session: &Session, step: u64) -> Option<Action> {
+pub(super) fn action_at(session: &Session, step: u64) -> Option<Command> {
     session
         .actions()
         .iter()

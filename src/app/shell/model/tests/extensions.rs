@@ -33,7 +33,7 @@ fn a_saved_run_keeps_its_extensions_in_every_branch() {
         let mut tab = Visit::at(&Origin::default(), &lost_write(family).run().to_link());
         let session = tab.page.runs.session_mut().unwrap();
         session.seek(20);
-        session.perform(set_interval(2, 77)).unwrap();
+        session.act(set_interval(2, 77)).unwrap();
         tab.send(Effect::Branches(BranchMsg::Name(1, "short".into())));
         let expected = branches(tab.session());
         assert_eq!((expected.len(), expected[1].commands.last().unwrap().command), (2, set_interval(2, 77)));
@@ -70,7 +70,7 @@ fn an_action_and_a_note_are_described_wherever_steps_are() {
     for (family, entries) in [(Family::PAPER, "2 entries"), (Family::KAFKA, "2 records")] {
         let mut session = elected(family, 0);
         let time = wording::language().time(session.playhead_us());
-        session.perform(set_interval(1, 60_000_000)).unwrap();
+        session.act(set_interval(1, 60_000_000)).unwrap();
         let action = session.position();
         commit(&mut session, 2);
         session.act(crash(1)).unwrap();

@@ -14,7 +14,7 @@ use crate::sim::Command;
 
 fn sentence_at(link: &str) -> String {
     let session = Session::from_run(Run::from_link(link).unwrap().unwrap()).unwrap();
-    wording::describe(&session, session.last_trace(), false).plain(&[])
+    wording::describe(&session, session.last_step(), false).plain(&[])
 }
 
 fn reason_at(link: &str) -> String {

@@ -21,7 +21,7 @@ use crate::lesson::challenge::Outcome;
 use crate::lesson::{Lesson, LessonStart, Stage, StudentResponse};
 use crate::raft::{ReplicaId, ReplicaSet};
 use crate::scenario::Run;
-use crate::sim::{Action, Command, Durations};
+use crate::sim::{Command, Durations};
 use std::sync::LazyLock;
 
 pub(crate) static LESSONS: LazyLock<Vec<Lesson>> = LazyLock::new(|| {
@@ -129,9 +129,7 @@ fn every_challenge_is_solved_in_turns_and_not_by_play_alone() {
             last_us = plan.at_us;
             if !visit.is_solved() {
                 visit.play(match plan.command {
-                    Action::Command(Command::SetTimeout { replica, .. }) => {
-                        Effect::Act(ClusterAction::TimeOut(replica))
-                    }
+                    Command::SetTimeout { replica, .. } => Effect::Act(ClusterAction::TimeOut(replica)),
                     action => Effect::Perform(vec![action]),
                 });
             }

@@ -20,7 +20,7 @@ use crate::app::stage::run::model::view_state::ViewMsg;
 use crate::lesson::challenge::Challenge;
 use crate::lesson::{Course, Stage, StudentResponse, path};
 use crate::scenario::Run;
-use crate::sim::{Action, Command, Groups};
+use crate::sim::{Command, Groups};
 
 const NEXT: Effect = Effect::Lesson(LessonMsg::Next);
 
@@ -56,7 +56,7 @@ impl Visit {
         let plans = Run::from_link(&challenge.runs[0]).unwrap().unwrap().plans;
         for &index in &challenge.solution {
             self.play(match plans[index].command {
-                Action::Command(Command::SetTimeout { replica, .. }) => Effect::Act(ClusterAction::TimeOut(replica)),
+                Command::SetTimeout { replica, .. } => Effect::Act(ClusterAction::TimeOut(replica)),
                 action => Effect::Perform(vec![action]),
             });
         }

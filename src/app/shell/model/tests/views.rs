@@ -121,7 +121,7 @@ fn the_thread_of_a_vote_response_leads_back_to_a_timeout_and_forward_to_the_elec
     assert_eq!(thread.cause_steps.len(), 2, "the step that answered, and the timeout that asked");
     assert!(thread.arrived.is_some());
     let first = thread.cause_steps[1];
-    let (_, trace) = session.recent().find(|&(step, _)| step == first).expect("it is remembered");
+    let (_, trace) = session.traces().find(|&(step, _)| step == first).expect("it is remembered");
     assert!(trace.iter().any(|event| matches!(event.what, TraceEventKind::Fired { .. })));
     for id in &thread.consequences {
         assert_eq!(thread.part(*id), Some(Part::Consequence));
@@ -146,7 +146,7 @@ fn the_event_list_shows_past_and_upcoming_events_and_can_be_filtered() {
     assert!(!found.is_empty() && found.iter().all(|line| line.text.contains("leader of epoch")));
     let changes = EventFilter { kind: 1, replica: Some(ReplicaId(0)), ..EventFilter::default() };
     for line in events(&session, &changes, 60, 0) {
-        let (_, trace) = session.recent().find(|&(step, _)| step == line.step).expect("it is remembered");
+        let (_, trace) = session.traces().find(|&(step, _)| step == line.step).expect("it is remembered");
         assert!(trace.iter().any(|event| event.replica == ReplicaId(0)));
     }
 }
@@ -181,7 +181,7 @@ fn the_costs_of_a_run_agree_with_its_trace() {
     let half_us = session.playhead_us() / 2;
     let (whole, rest) = (costs(&session, 0), costs(&session, half_us));
     let (mut sent, mut late) = (0, 0);
-    session.visit(1, session.position(), &mut |_, trace| {
+    session.visit_traces(1, session.position(), &mut |_, trace| {
         for event in trace.iter().filter(|event| matches!(event.what, TraceEventKind::Sent { .. })) {
             sent += 1;
             late += u32::from(event.at_us > half_us);

@@ -4,7 +4,7 @@ use crate::app::common::view::flights::duplicate;
 use crate::app::stage::cluster::view::scene::next_value;
 use crate::raft::{MemberChange, ReplicaId, ReplicaSet, SHUTDOWN_TIMEOUT_US, StateMachineRequest};
 use crate::session::Session;
-use crate::sim::{Action, ClientOptions, Command, EventName, FlightName, Groups, Sim, client_id, client_number};
+use crate::sim::{ClientOptions, Command, EventName, FlightName, Groups, Sim, client_id, client_number};
 
 /// The interval between continuous writes, in microseconds.
 const WRITE_INTERVAL_US: u32 = 1_000_000;
@@ -189,14 +189,13 @@ pub(crate) fn commands_for_client(session: &Session, action: ClusterAction, clie
 
 /// Adapts an action so that it can be scheduled for later. Firing an election timer becomes setting it to zero. Other
 /// commands that name a pending event, such as dropping a message, give `None`: the event may be gone by then.
-pub(crate) fn schedulable(session: &Session, action: Action) -> Option<Action> {
-    let Some(command) = action.as_command() else { return Some(action) };
+pub(crate) fn schedulable(session: &Session, command: Command) -> Option<Command> {
     match command {
         // `place` is the event's node, and `campaign` is the timer that makes that node start an election.
         Command::RunNow { event } if session.sim().campaign(event.place()) == Some(event) => {
             Some(Command::SetTimeout { replica: event.place(), after_us: 0 }.into())
         }
-        _ => (!command.names_an_event()).then_some(action),
+        _ => (!command.names_an_event()).then_some(command),
     }
 }
 

@@ -32,7 +32,7 @@ fn describe_sending(session: &Session, (from, to, number, _): FlightName) -> Opt
         }
         _ => false,
     };
-    let (_, trace) = session.traces().rev().find(|(_, trace)| trace.events.iter().any(sends_message))?;
+    let (_, trace) = session.traces().rev().find(|(_, trace)| trace.iter().any(sends_message))?;
     let is_unfinished = false;
     Some(wording::describe(session, trace, is_unfinished))
 }

@@ -46,7 +46,7 @@ impl Ballot {
     fn winning(session: &Session, leader: ReplicaId) -> Option<Self> {
         // Walk back through the steps from its win to the start of its candidacy, and collect the votes that it
         // counted.
-        let past_steps = session.recent().rev().skip_while(|&(step, _)| step > session.begun()).map(|(_, trace)| trace);
+        let past_steps = session.traces().rev().skip_while(|&(step, _)| step > session.begun()).map(|(_, trace)| trace);
         let past_steps = past_steps.skip_while(|trace| !takes_role(trace, leader, RoleKind::Leader));
         let events = past_steps.take_while(|trace| !takes_role(trace, leader, RoleKind::Candidate)).flatten();
         let responses: Vec<_> = events

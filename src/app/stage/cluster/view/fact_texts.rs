@@ -27,7 +27,7 @@ fn range(min_us: u64, max_us: u64) -> String {
 
 /// When the node last received a message from a voter.
 fn last_contact_us(session: &Session, id: ReplicaId) -> Option<u64> {
-    let past_steps = session.recent().rev().skip_while(|&(step, _)| step > session.position());
+    let past_steps = session.traces().rev().skip_while(|&(step, _)| step > session.position());
     past_steps.flat_map(|(_, trace)| trace).find_map(|event| {
         let TraceEventKind::Delivered { from, .. } = event.what else { return None };
         let is_from_voter = session.sim().voters().all().iter().any(|voter| voter == from);

@@ -8,7 +8,7 @@ use crate::label;
 use crate::lesson::beat::{Fact, NodeNote};
 use crate::raft::{ReplicaId, RoleKind};
 use crate::session::Session;
-use crate::sim::{Action, Command, TraceEvent, TraceEventKind, WorkKind};
+use crate::sim::{Command, TraceEvent, TraceEventKind, WorkKind};
 
 /// For how many events an ordinary restart is noted. One that has lost data stays noted.
 const RESTART_EVENTS: u64 = 4;
@@ -26,7 +26,7 @@ fn has_just_timed_out(session: &Session, id: ReplicaId) -> bool {
         _ => false,
     };
     let is_delivery = |event: &TraceEvent| matches!(event.what, TraceEventKind::Delivered { .. });
-    let past_steps = session.recent().rev().skip_while(|&(step, _)| step > session.position());
+    let past_steps = session.traces().rev().skip_while(|&(step, _)| step > session.position());
     past_steps
         .take_while(|(_, trace)| trace.iter().all(|event| event.at_us + INSTANT_US >= session.sim().now_us()))
         .any(|(_, trace)| trace.iter().any(starts_campaign) && !trace.iter().any(is_delivery))
@@ -35,13 +35,11 @@ fn has_just_timed_out(session: &Session, id: ReplicaId) -> bool {
 fn restart_note(session: &Session, id: ReplicaId) -> Option<String> {
     let mut past_actions = session.actions().iter().rev().skip_while(|action| action.step >= session.position());
     past_actions.find_map(|action| match action.command {
-        Action::Command(Command::Restart { replica, is_wiped: true }) if replica == id => {
-            Some(label!("node-disk-lost"))
-        }
-        Action::Command(Command::Restart { replica, .. }) if replica == id => {
+        Command::Restart { replica, is_wiped: true } if replica == id => Some(label!("node-disk-lost")),
+        Command::Restart { replica, .. } if replica == id => {
             (action.step + RESTART_EVENTS >= session.position()).then(|| label!("node-restarted"))
         }
-        Action::RestartFromBackup { replica } if replica == id => Some(label!("node-from-backup")),
+        Command::RestartFromBackup { replica } if replica == id => Some(label!("node-from-backup")),
         _ => None,
     })
 }

@@ -7,7 +7,7 @@ use crate::app::common::view::rpc::{MessageId, MessageNamer, Rpc, accessible_nam
 use crate::label;
 use crate::raft::{AnyKind, MessageSummary, ReplicaId, Traffic, Verdict};
 use crate::session::Session;
-use crate::sim::{Action, Command, FlightName, Placed, TraceEventKind};
+use crate::sim::{Command, FlightName, Placed, TraceEventKind};
 use std::rc::Rc;
 
 /// The style in which a message is drawn.
@@ -148,10 +148,10 @@ const RECENT_ACTIONS_MAX: usize = 30;
 
 /// Whether a recent action delayed a message, swapped it with another one, or created it as a duplicate.
 fn was_manipulated(session: &Session, flight_name: FlightName) -> bool {
-    session.actions().iter().rev().take(RECENT_ACTIONS_MAX).any(|action| match action.command.as_command() {
-        Some(Command::Delay { from, to, number, is_copy, .. }) => (from, to, number, is_copy) == flight_name,
-        Some(Command::Duplicate { from, to, number, .. }) => (from, to, number, true) == flight_name,
-        Some(Command::Swap { one, other }) => [one, other].contains(&flight_name),
+    session.actions().iter().rev().take(RECENT_ACTIONS_MAX).any(|action| match action.command {
+        Command::Delay { from, to, number, is_copy, .. } => (from, to, number, is_copy) == flight_name,
+        Command::Duplicate { from, to, number, .. } => (from, to, number, true) == flight_name,
+        Command::Swap { one, other } => [one, other].contains(&flight_name),
         _ => false,
     })
 }
@@ -166,19 +166,16 @@ fn dropped_flights(session: &Session) -> impl Iterator<Item = Flight> {
         past_actions.zip((0..session.position()).rev()).take_while(|(action, step)| action.step == *step);
     let latest_drops = latest_actions
         .skip_while(|(action, _)| {
-            matches!(
-                action.command.as_command(),
-                Some(Command::Partition { .. } | Command::SetCut { is_cut: true, .. })
-            )
+            matches!(action.command, Command::Partition { .. } | Command::SetCut { is_cut: true, .. })
         })
-        .take_while(|(action, _)| matches!(action.command.as_command(), Some(Command::Drop { .. })));
+        .take_while(|(action, _)| matches!(action.command, Command::Drop { .. }));
     let flights = latest_drops.take(RECENT_ACTIONS_MAX).filter_map(|(action, _)| dropped_flight(session, action));
     flights.filter(move |&Flight { flight_us: (_, arrives_us), .. }| arrives_us > now_us)
 }
 
 /// The message that an action has dropped, if it is a drop.
-pub(super) fn dropped_flight(session: &Session, action: &Placed<Action>) -> Option<Flight> {
-    let Command::Drop { from, to, number, is_copy: false } = action.command.as_command()? else { return None };
+pub(super) fn dropped_flight(session: &Session, action: &Placed) -> Option<Flight> {
+    let Command::Drop { from, to, number, is_copy: false } = action.command else { return None };
     // The simulator no longer has the message, so it is rebuilt from the event that sent it.
     let times_and_summary = session.sent().find_map(|event| match event.what {
         TraceEventKind::Sent { to: receiver, number: sent_number, at_us, summary, .. }

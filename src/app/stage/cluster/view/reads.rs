@@ -83,7 +83,7 @@ pub(super) fn direct_receipt(session: &Session, placed: Placed, node: ReplicaId,
 pub(super) fn count_later_commands(session: &Session, placed: Placed, is_wanted: impl Fn(Command) -> bool) -> usize {
     let later_actions =
         session.actions().iter().filter(|action| (placed.step + 1..session.position()).contains(&action.step));
-    later_actions.filter_map(|action| action.command.as_command()).filter(|&command| is_wanted(command)).count()
+    later_actions.map(|action| action.command).filter(|&command| is_wanted(command)).count()
 }
 
 pub(super) fn retrying_receipt(session: &Session, placed: Placed, client: u8, key: u16) -> Option<RequestReceipt> {

@@ -15,21 +15,21 @@ use crate::label;
 use crate::moves::starts_something;
 use crate::raft::{Payload, RoleKind, StateMachineRequest};
 use crate::session::Session;
-use crate::sim::{Action, ClientOperation, ClientOptions, Command, Mark, MarkKind, Placed, Writes, client_id};
+use crate::sim::{ClientOperation, ClientOptions, Command, Mark, MarkKind, Placed, Writes, client_id};
 
 /// How many requests the client's card lists.
 const LISTED_REQUESTS_MAX: usize = 4;
 
 /// The commands up to the present, newest first.
 fn past_commands(session: &Session) -> impl Iterator<Item = Placed> {
-    session.actions().iter().rev().skip_while(|action| action.step >= session.position()).filter_map(Placed::as_command)
+    session.actions().iter().rev().skip_while(|action| action.step >= session.position()).copied()
 }
 
 /// A value that no write has had, not even one that is scheduled, waits in a batch or has left every log.
 pub fn unused_value(session: &Session) -> u64 {
     let scheduled = session.scheduled().iter().map(|plan| plan.command);
-    let actions = past_commands(session).map(|placed| Action::from(placed.command)).chain(scheduled);
-    let following_values = actions.filter_map(|action| match action.as_command()? {
+    let actions = past_commands(session).map(|placed| placed.command).chain(scheduled);
+    let following_values = actions.filter_map(|action| match action {
         Command::Append { key: 0, value, count, .. } => value.checked_add(count.into()),
         Command::ClientRequest { key: 0, value, .. } => value.checked_add(1),
         _ => None,
@@ -169,7 +169,7 @@ fn predates_last_move(session: &Session, receipt: &RequestReceipt) -> bool {
             direct_status(session, request, payload, last_move.step, last_move.at_us) == receipt.status
         }
         Command::Ask { replica, .. } => !reads::has_ended_during(session, request, replica, later_steps),
-        _ => !session.recent().any(|(step, trace)| {
+        _ => !session.traces().any(|(step, trace)| {
             later_steps.contains(&step) && trace.iter().any(|event| event.replica == client_id(receipt.client))
         }),
     }

@@ -419,13 +419,5 @@ pub fn scene(session: &Session) -> Scene {
     let groups = groups(sim, &ordered_ids);
     let (changed_rules_notice, _) = wording::changed_rules_notice(session);
     let (flights, links, client) = (flights(session), links(session), client(session, 0));
-    Scene {
-        observers: observer_count,
-        flights,
-        groups,
-        links,
-        client,
-        changed_rules_notice,
-        ..Scene::of_nodes(nodes)
-    }
+    Scene { observers: observer_count, flights, groups, links, client, changed_rules_notice, ..Scene::of_nodes(nodes) }
 }

@@ -72,7 +72,7 @@ pub fn clear_old_crosses(scene: &mut Scene, session: &Session, is_sandbox: bool)
         TraceEventKind::Command(_) => is_sandbox,
         _ => false,
     };
-    let past_steps = session.recent().rev().skip_while(|&(step, _)| step > session.begun());
+    let past_steps = session.traces().rev().skip_while(|&(step, _)| step > session.begun());
     let events = past_steps.flat_map(|(_, trace)| trace.iter().rev()).take_while(|event| event.at_us >= oldest_us);
     for event in events.skip_while(|event| !clears_crosses(event)) {
         if let TraceEventKind::Sent { to, number, fate: SendOutcome::Lost | SendOutcome::Cut, .. } = event.what {

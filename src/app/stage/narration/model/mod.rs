@@ -106,7 +106,7 @@ fn detailed_line(run: RunContext<'_>, session: &Session) -> Sentence {
     {
         return line;
     }
-    describe(session, as_if_scheduled(session.last_trace()), session.is_open())
+    describe(session, as_if_scheduled(session.last_step()), session.is_open())
 }
 
 /// Whether an event since the last action is worth a sentence, other than the one that the headline reports.

@@ -236,7 +236,7 @@ pub fn panel(
             label!("page-undo")
         }
         Edit::Act(command) | Edit::Plan(command) => language().undo_label(command).to_owned(),
-        Edit::Name(_) | Edit::Remove(_) | Edit::Search => label!("page-undo"),
+        Edit::Name(_) | Edit::Remove(_) | Edit::Other => label!("page-undo"),
     });
 
     let is_at_answer = has_buttons && run.is_at_question_ending();

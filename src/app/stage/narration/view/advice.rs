@@ -22,11 +22,13 @@ fn for_early_timeout(session: &Session) -> Option<Sentence> {
     }
     let past_traces = session.traces().rev().skip_while(|&(position, _)| position > session.begun());
     let mut was_refused = false;
-    for (_, trace) in past_traces.take_while(|(_, trace)| trace.at_us() == Some(session.playhead_us())) {
-        let Some(TraceEventKind::Command(command)) = trace.events.first().map(|event| event.what) else { break };
+    for (_, trace) in
+        past_traces.take_while(|(_, trace)| trace.first().map(|event| event.at_us) == Some(session.playhead_us()))
+    {
+        let Some(TraceEventKind::Command(command)) = trace.first().map(|event| event.what) else { break };
         match command {
             _ if is_forced_timeout(command.into()) => return was_refused.then(|| tr!("advice-let-time-pass")),
-            Command::RunNow { .. } => was_refused |= is_refusal_for_leader(trace.events),
+            Command::RunNow { .. } => was_refused |= is_refusal_for_leader(trace),
             _ => break,
         }
     }
@@ -54,11 +56,10 @@ fn for_open_request(session: &Session, requests: &[OpenRequest]) -> Option<Sente
 
 /// The node that the last requested change was to make a voter, if it is running and is not one yet.
 fn awaited_voter(session: &Session) -> Option<ReplicaId> {
-    let (change, nodes) =
-        session.past_actions().iter().rev().find_map(|action| match action.command.as_command()? {
-            Command::ChangeMembers { how, who, .. } => Some((how, who)),
-            _ => None,
-        })?;
+    let (change, nodes) = session.past_actions().iter().rev().find_map(|action| match action.command {
+        Command::ChangeMembers { how, who, .. } => Some((how, who)),
+        _ => None,
+    })?;
     let sim = session.sim();
     nodes.iter().find(|&id| change == MemberChange::Add && sim.replica(id).is_some() && !sim.voters().contains(id))
 }

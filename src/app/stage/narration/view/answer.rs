@@ -104,7 +104,7 @@ fn describe_deciding_event(session: &Session) -> Sentence {
     // Without a short sentence, describe the whole step; `false` says that none of its tasks is still to run.
     short_sentence
         .filter(|short_sentence| !short_sentence.is_empty())
-        .unwrap_or_else(|| wording::describe(session, session.last_trace(), false))
+        .unwrap_or_else(|| wording::describe(session, session.last_step(), false))
 }
 
 /// The results between a question and the current moment, and then the writes that are still undecided.

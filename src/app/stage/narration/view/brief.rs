@@ -13,7 +13,7 @@ use crate::explain::{Change, Write, entry_on, is_forced_timeout};
 use crate::milestone::Milestone;
 use crate::raft::{Entry, NoteCategory, Payload, Replica, ReplicaId, ReplicaSet, RoleCause, RoleKind};
 use crate::session::{HeartbeatObstacle, LostHeartbeat, Session};
-use crate::sim::{Command, Input, InputSource, Sim, StepTrace, TraceEvent, TraceEventKind, client_id, notes_of};
+use crate::sim::{Command, Input, InputSource, Sim, TraceEvent, TraceEventKind, client_id, notes_of};
 use crate::text::{ChangeContext, Sentence};
 use crate::tr;
 
@@ -86,8 +86,7 @@ fn change_context(session: &Session, step: u64, change: Change) -> ChangeContext
         ),
         is_connected: sim.is_whole(),
         // Commands that came with a link or a lesson are not the user's, and cannot be undone.
-        is_forced: session.to_undo().is_some()
-            && session.trace_at(step).is_some_and(|trace| is_forced_timeout(trace.events)),
+        is_forced: session.to_undo().is_some() && session.trace_at(step).is_some_and(|trace| is_forced_timeout(trace)),
     }
 }
 
@@ -150,14 +149,14 @@ fn role_brief(session: &Session, input: &Input, context: &ChangeContext) -> Opti
         {
             None
         }
-        _ => Some(wording::describe_input(session, as_if_scheduled(input.trace()), false)),
+        _ => Some(wording::describe_input(session, as_if_scheduled(&input.events), false)),
     }
 }
 
 /// Whether a node that was added to the run has been started only once so far.
 fn is_first_start(session: &Session, id: ReplicaId) -> bool {
     let past_actions = session.past_actions().iter();
-    let start_commands = past_actions.filter_map(|action| action.command.as_command()).filter(
+    let start_commands = past_actions.map(|action| action.command).filter(
         |command| matches!(*command, Command::Restart { replica, .. } | Command::Resume { replica } if replica == id),
     );
     id.0 >= session.base().replicas && start_commands.count() == 1
@@ -182,7 +181,7 @@ fn specific_brief(session: &Session, change: Change, input: &Input, context: &Ch
     let brief = match change {
         // A node has stopped with an error, so the whole step is described.
         _ if trace_has(|kind| matches!(kind, TraceEventKind::Failed(..))) => {
-            wording::describe_input(session, input.trace(), false)
+            wording::describe_input(session, &input.events, false)
         }
         Change::Vote { by, to, is_yes } if is_pre_vote => {
             describe_vote(if is_yes { "brief-pre-vote-granted" } else { "brief-pre-vote-rejected" }, to, by)
@@ -270,7 +269,7 @@ fn specific_brief(session: &Session, change: Change, input: &Input, context: &Ch
 
 /// Describes the change that the step with this trace made.
 pub(super) fn brief(session: &Session, step: u64, change: Change, trace: &[TraceEvent]) -> Sentence {
-    let trace = session.trace_at(step).unwrap_or(StepTrace::new(trace, &[]));
+    let trace = session.trace_at(step).unwrap_or(trace);
     if let Some(disk_loss) = disks::describe_loss(wording::phrases(session), trace) {
         return disk_loss;
     }
@@ -311,7 +310,7 @@ pub(super) fn quiet_brief(session: &Session, step: u64) -> Option<Sentence> {
             if informed.len() > 1 {
                 return Some(tr!("brief-commit-known", nodes = nodes, writes = writes, count = count).capital());
             }
-            let message = session.trace_at(step)?.events.iter().find_map(|event| match event.what {
+            let message = session.trace_at(step)?.iter().find_map(|event| match event.what {
                 TraceEventKind::Delivered { summary, .. } => Some(message_name(session, summary)),
                 _ => None,
             })?;

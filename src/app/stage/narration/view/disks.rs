@@ -2,7 +2,7 @@
 //! data.
 
 use crate::explain::slow_work::{SlowNodes, Slowness};
-use crate::sim::{ExtendedNote, StepTrace, WorkKind};
+use crate::sim::{DiskNote, TraceEvent, WorkKind, disk_notes_of};
 use crate::text::{Phrases, Sentence};
 use crate::tr;
 
@@ -25,12 +25,9 @@ pub(super) fn explanation(phrases: Phrases, slow_nodes: SlowNodes) -> (Sentence,
 }
 
 /// Describes the data that a disk lost in a step.
-pub(super) fn describe_loss(phrases: Phrases, trace: StepTrace<'_>) -> Option<Sentence> {
+pub(super) fn describe_loss(phrases: Phrases, trace: &[TraceEvent]) -> Option<Sentence> {
     let is_loss = |note| {
-        matches!(
-            note,
-            ExtendedNote::LostUnsynced { .. } | ExtendedNote::BackupRestored { .. } | ExtendedNote::LogDamaged { .. }
-        )
+        matches!(note, DiskNote::LostUnsynced { .. } | DiskNote::BackupRestored { .. } | DiskNote::LogDamaged { .. })
     };
-    trace.notes().find(|&(_, note)| is_loss(note)).map(|(id, note)| phrases.extended_note(id, note))
+    disk_notes_of(trace).find(|&(_, note)| is_loss(note)).map(|(id, note)| phrases.disk_note(id, note))
 }

@@ -36,7 +36,7 @@ fn vote_decision(session: &Session) -> Option<(u64, Sentence)> {
 /// with the voter's reason.
 #[must_use]
 pub fn describe_last_event(session: &Session) -> Sentence {
-    let sentence = wording::describe(session, as_if_scheduled(session.last_trace()), session.is_open());
+    let sentence = wording::describe(session, as_if_scheduled(session.last_step()), session.is_open());
     match vote_decision(session) {
         Some((step, reason)) => tr!("narration-vote", now = sentence, event = step, reason = reason),
         None => sentence,

@@ -54,7 +54,7 @@ pub(crate) fn narration_under(session: &Session, statement: &Statement, is_singl
     // An event can matter without changing a node's role or log, as when a follower learns of a commit.
     let stop = last_stop(session);
     let last_change = last_notable_change(session).filter(|&(step, ..)| Some(step) == stop);
-    let trace = if is_single_step { Some(session.last_trace()) } else { stop.and_then(|step| session.trace_at(step)) };
+    let trace = if is_single_step { Some(session.last_step()) } else { stop.and_then(|step| session.trace_at(step)) };
     let is_step_unfinished = is_single_step && session.is_open();
     let full_description = trace.map(|trace| wording::describe(session, trace, is_step_unfinished));
     let brief = match (last_change, stop) {

@@ -5,7 +5,7 @@ use super::round::{REST_MS, TRAVEL_MS};
 use crate::app::common::view::flights::message_of;
 use crate::moves::{Series, SeriesKind, is_forced_timeout, recorded_wave_length};
 use crate::session::Session;
-use crate::sim::{Action, Command, FlightName, Placed};
+use crate::sim::{Command, FlightName, Placed};
 
 /// The pause after a fault, a write or a round, and after a smaller move such as a timeout.
 const LONG_REST_MS: f64 = 1_500.0;
@@ -38,18 +38,15 @@ pub(super) struct RecordedMove {
 }
 
 /// The recorded actions from the present up to a position.
-pub(super) fn actions_ahead(session: &Session, end: u64) -> &[Placed<Action>] {
+pub(super) fn actions_ahead(session: &Session, end: u64) -> &[Placed] {
     let ahead = &session.actions()[session.actions().partition_point(|action| action.step < session.position())..];
     &ahead[..ahead.partition_point(|action| action.step < end)]
 }
 
 /// Whether an action only arranges a state or its timers, so that there is nothing to watch.
-pub const fn is_setup(action: Action) -> bool {
+pub const fn is_setup(action: Command) -> bool {
     use Command::{AddClient, Edit, NumberEntries, PushBack, SetTimeout};
-    matches!(
-        action.as_command(),
-        Some(Edit { .. } | NumberEntries | AddClient { .. } | SetTimeout { .. } | PushBack { .. })
-    )
+    matches!(action, Edit { .. } | NumberEntries | AddClient { .. } | SetTimeout { .. } | PushBack { .. })
 }
 
 impl RecordedMove {
@@ -63,7 +60,7 @@ impl RecordedMove {
         }
         let series = Series::first_of(ahead)?;
         if series.kind == SeriesKind::Deliveries
-            && let Action::Command(Command::RunNow { event }) = first.command
+            && let Command::RunNow { event } = first.command
         {
             let (length, only_message, rest_ms) = match recorded_wave_length(session.sim(), series.actions) {
                 Some(length) if length < series.actions.len() => (length, None, REST_MS),

@@ -72,7 +72,7 @@ impl RepeatedOutcome {
     /// The node of each change in the series that ends with the last event, latest first.
     pub fn nodes_in_series(session: &Session) -> Vec<ReplicaId> {
         let (last_outcome, position) = (Self::of_last_event(session), session.begun());
-        let past_steps = session.recent().rev().skip_while(|&(step, _)| step > position);
+        let past_steps = session.traces().rev().skip_while(|&(step, _)| step > position);
         let recent_steps = past_steps.take_while(|&(step, _)| step + SEARCHED_STEPS_MAX > position);
         let changes = recent_steps.filter_map(|(step, trace)| Some((change_at(session, step, trace)?, trace)));
         let series =

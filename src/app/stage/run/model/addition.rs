@@ -63,7 +63,7 @@ pub(super) fn add_node(session: &mut Session) -> Result<(), ActError> {
     if wording::words(session).pulls {
         catch_up(session, membership.leader, node)?;
     }
-    session.perform_without_undo(membership.change_command(MemberChange::Add, ReplicaSet::only(node)))?;
+    session.act_without_undo(membership.change_command(MemberChange::Add, ReplicaSet::only(node)))?;
     // Rebuild the state before the last event, so that the view can show what changed.
     session.look_back();
     Ok(())

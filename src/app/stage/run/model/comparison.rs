@@ -13,7 +13,7 @@ use crate::moves::{Deviation, Rerun};
 use crate::raft::{ReplicaId, ReplicaSet};
 use crate::scenario::Run;
 use crate::session::Session;
-use crate::sim::{Action, Command};
+use crate::sim::Command;
 
 /// The most steps that the second run takes in one call, so that the page stays responsive.
 const STEPS_PER_CALL: u32 = 2_000;
@@ -46,7 +46,7 @@ fn other_protocol_settings(session: &Session) -> Run {
     let mut actions = session.actions().iter().map(|action| action.command).chain(planned_actions);
     let needs_dynamic_quorum = !spare_nodes.is_empty()
         || base.extensions.reserve_nodes > 0
-        || actions.any(|action| matches!(action, Action::Command(Command::ChangeMembers { .. })));
+        || actions.any(|action| matches!(action, Command::ChangeMembers { .. }));
     let mut settings =
         if needs_dynamic_quorum { with_protocol(base, family) } else { base.under(family).into_new_run() };
     settings.protocol.set_non_voters(spare_nodes);

@@ -16,7 +16,7 @@ use crate::lesson::walkthrough::Walkthrough;
 use crate::raft::ReplicaId;
 use crate::scenario::Run;
 use crate::session::{Edit, Session};
-use crate::sim::Action;
+use crate::sim::Command;
 
 #[derive(Clone, Copy)]
 pub struct RunContext<'a> {
@@ -79,7 +79,7 @@ impl<'a> RunContext<'a> {
     }
 
     /// Why the open challenge rejects these actions now.
-    pub(crate) fn challenge_refusal(&self, actions: &[Action]) -> Option<String> {
+    pub(crate) fn challenge_refusal(&self, actions: &[Command]) -> Option<String> {
         let (attempt, session) = self.challenge_attempt().zip(self.session)?;
         let challenge = &attempt.challenge;
         Some(if self.schedule_at_us.is_some() || !actions.iter().all(|&action| challenge.allows(action)) {

@@ -15,7 +15,7 @@ use crate::lesson::walkthrough::{Step, Walkthrough};
 use crate::raft::ReplicaId;
 use crate::scenario::Run;
 use crate::session::Session;
-use crate::sim::{Action, EventName, Plan};
+use crate::sim::{Command, EventName, Plan};
 use crate::text::{Failure, Notice};
 
 /// The part of the page that must be redrawn after a message.
@@ -84,14 +84,14 @@ pub enum Effect {
     Act(ClusterAction),
     Toolbar(ToolbarMsg),
     /// Performs actions as one undoable edit.
-    Perform(Vec<Action>),
+    Perform(Vec<Command>),
     /// A program's `Act`, which has no [side effects](super::side_effects).
     ActExactly(ClusterAction),
     /// A program's `Perform`, which has none either.
-    PerformExactly(Vec<Action>),
+    PerformExactly(Vec<Command>),
     /// Schedules the next action for this virtual time, in microseconds.
     Schedule(Option<u64>),
-    Unschedule(Plan<Action>),
+    Unschedule(Plan),
     /// Undo, redo, or an action on a branch.
     Branches(BranchMsg),
     /// Sets the title of the run.
@@ -122,7 +122,7 @@ pub enum Effect {
 }
 
 impl Effect {
-    pub fn perform(actions: impl IntoIterator<Item = impl Into<Action>>) -> Self {
+    pub fn perform(actions: impl IntoIterator<Item = Command>) -> Self {
         Self::Perform(actions.into_iter().map(Into::into).collect())
     }
 

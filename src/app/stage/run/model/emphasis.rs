@@ -81,8 +81,7 @@ impl<'a> RunContext<'a> {
         let Some(session) = self.session.filter(|session| !session.is_open()) else { return false };
         let last_action = session.past_actions().last().filter(|action| action.step + 1 == session.position());
         last_action.is_some_and(|action| {
-            let is_delivery =
-                matches!(action.command.as_command(), Some(Command::RunNow { event: EventName::Delivery { .. } }));
+            let is_delivery = matches!(action.command, Command::RunNow { event: EventName::Delivery { .. } });
             !is_delivery || self.is_after_round()
         })
     }
@@ -131,7 +130,7 @@ impl<'a> RunContext<'a> {
         if let Some(Selected::Message(message)) = self.protocol_view.selected() {
             chosen_messages.push(message);
         }
-        let steps = session.recent().rev().skip_while(|&(step, _)| step > session.begun()).take(RECENT_STEPS);
+        let steps = session.traces().rev().skip_while(|&(step, _)| step > session.begun()).take(RECENT_STEPS);
         let latest_messages = steps.flat_map(|(_, trace)| trace).filter_map(|event| match event.what {
             TraceEventKind::Sent { to, number, .. } => Some((event.replica, to, number)),
             _ => None,

@@ -96,7 +96,7 @@ fn submitted_writes(session: &Session) -> impl Iterator<Item = Payload> {
     let since_us = session.playhead_us().saturating_sub(session.base().protocol.longest_timeout_us());
     let past_actions = session.actions().iter().rev().skip_while(|action| action.step >= session.begun());
     past_actions.take_while(move |action| action.at_us >= since_us).filter_map(|action| {
-        let Command::Append { key, value, .. } = action.command.as_command()? else { return None };
+        let Command::Append { key, value, .. } = action.command else { return None };
         Some(Payload::Set { key, value })
     })
 }

@@ -3,7 +3,7 @@
 use super::context::RunContext;
 use crate::app::stage::cluster::view::scene::client;
 use crate::moves::side_effects::{drops_at_wall, end_of_linger};
-use crate::sim::{Action, ClientOptions, Command, Writes};
+use crate::sim::{ClientOptions, Command, Writes};
 
 impl RunContext<'_> {
     /// Whether the buttons have their meanings of the sandbox. A task counts and grades the plain commands, and a
@@ -13,7 +13,7 @@ impl RunContext<'_> {
     }
 
     /// `actions`, and the commands that go with them.
-    pub(crate) fn with_side_effects(&self, mut actions: Vec<Action>) -> Vec<Action> {
+    pub(crate) fn with_side_effects(&self, mut actions: Vec<Command>) -> Vec<Command> {
         let Some(session) = self.session else { return actions };
         if !self.acts_on_picture() {
             return actions;
@@ -21,15 +21,15 @@ impl RunContext<'_> {
         let is_simple_view = !self.view_state.is_protocol_view;
         match actions[..] {
             // The drops come first, so that going back to the partition finds the messages gone.
-            [.., Action::Command(Command::Partition { .. } | Command::SetCut { is_cut: true, .. })] => {
+            [.., Command::Partition { .. } | Command::SetCut { is_cut: true, .. }] => {
                 actions.splice(0..0, drops_at_wall(session.sim(), session.playhead_us(), &actions));
             }
             // Only the protocol view shows a batch and its timer.
-            [write @ Action::Command(Command::Append { .. })] if is_simple_view => {
+            [write @ Command::Append { .. }] if is_simple_view => {
                 actions.extend(end_of_linger(session.sim(), session.playhead_us(), write));
             }
             // The first figure sends the toolbar's requests, even before the run has a client. The new one stands beside it.
-            [Action::Command(Command::AddClient { options })]
+            [Command::AddClient { options }]
                 if session.sim().clients().is_empty()
                     && (options.writes != Writes::Set || client(session, 0).is_some()) =>
             {

@@ -44,10 +44,10 @@ impl Delivery {
 /// The deliveries of the steps that end at these ascending positions, as far as their names can need them. An
 /// unfinished step has none.
 pub fn deliveries(session: &Session, positions: &[u64]) -> BTreeMap<u64, Delivery> {
-    let mut commands = session.actions().iter().filter_map(|action| action.command.as_command());
+    let mut commands = session.actions().iter().map(|action| action.command);
     let has_walls = commands.any(|command| matches!(command, Command::Partition { .. } | Command::SetCut { .. }));
     let needed_trace = |&position: &u64| {
-        let trace = session.trace_at(position)?.events;
+        let trace = session.trace_at(position)?;
         let is_unfinished = session.is_open() && position == session.begun();
         (!is_unfinished && (has_walls || Rejection::find(trace).is_some())).then_some((position, trace))
     };

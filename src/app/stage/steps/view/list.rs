@@ -10,7 +10,7 @@ use crate::app::common::view::changes::{SEARCHED_STEPS_MAX, change_at};
 use crate::app::common::view::rpc::MessageNamer;
 use crate::raft::RoleKind;
 use crate::session::Session;
-use crate::sim::{Action, Command, EventName, MarkKind, Placed, StepTrace};
+use crate::sim::{Command, EventName, MarkKind, Placed, TraceEvent};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The most steps that are looked for before the present, and after it.
@@ -29,7 +29,7 @@ pub struct ListedStep {
 /// Prepares the names of the messages in the recent steps.
 fn message_namer(session: &Session) -> MessageNamer {
     let first_trace = session.trace_at(session.begun().saturating_sub(SEARCHED_STEPS_MAX));
-    MessageNamer::since(session, first_trace.and_then(StepTrace::at_us).unwrap_or(0))
+    MessageNamer::since(session, first_trace.and_then(<[_]>::first).map_or(0, |event| event.at_us))
 }
 
 /// The time and the name of the last event.
@@ -38,21 +38,21 @@ pub(crate) fn last_event(session: &Session) -> Option<(u64, String)> {
     let trace = session.trace_at(current_position).filter(|_| current_position > 0)?;
     let contents = StepContents::at(session, current_position, Delivery::default());
     let name = joined(step_names(session, &message_namer(session), trace, &contents));
-    Some((trace.at_us()?, name))
+    Some((trace.first()?.at_us, name))
 }
 
 /// Whether an action is listed whatever its result. The page adds a client by itself, a delivery counts like any other
 /// event, and a series of drops is listed once, at its end.
-fn is_listed_action(session: &Session, action: &Placed<Action>) -> bool {
-    let is_drop = |action: &Placed<Action>| matches!(action.command, Action::Command(Command::Drop { .. }));
-    match action.command.as_command() {
-        Some(Command::AddClient { .. } | Command::RunNow { event: EventName::Delivery { .. } }) => false,
-        Some(Command::Drop { .. }) => !action_ending_at(session, action.step + 2).is_some_and(is_drop),
+fn is_listed_action(session: &Session, action: &Placed) -> bool {
+    let is_drop = |action: &Placed| matches!(action.command, Command::Drop { .. });
+    match action.command {
+        Command::AddClient { .. } | Command::RunNow { event: EventName::Delivery { .. } } => false,
+        Command::Drop { .. } => !action_ending_at(session, action.step + 2).is_some_and(is_drop),
         _ => true,
     }
 }
 
-fn action_ending_at(session: &Session, position: u64) -> Option<&Placed<Action>> {
+fn action_ending_at(session: &Session, position: u64) -> Option<&Placed> {
     let index = session.actions().binary_search_by_key(&position, |action| action.step + 1).ok()?;
     session.actions().get(index)
 }
@@ -65,10 +65,10 @@ pub fn fault_positions(session: &Session, steps: &[ListedStep]) -> Vec<u64> {
 }
 
 /// Whether a step is listed even if it has no milestone.
-pub(crate) fn is_notable(session: &Session, position: u64, trace: StepTrace<'_>) -> bool {
-    change_at(session, position, trace.events).is_some()
+pub(crate) fn is_notable(session: &Session, position: u64, trace: &[TraceEvent]) -> bool {
+    change_at(session, position, trace).is_some()
         || action_ending_at(session, position).is_some_and(|action| is_listed_action(session, action))
-        || Rejection::find(trace.events).is_some()
+        || Rejection::find(trace).is_some()
 }
 
 /// The latest action or election win.
@@ -117,12 +117,12 @@ pub(super) fn extend_list(
     let last_traced = session.traces().next_back().filter(|_| filter.has_future).map_or(present, |(step, _)| step);
     let milestones = session.milestones(early_end + 1..=last_traced.clamp(present, present + SEARCHED_STEPS_MAX));
     let milestone_positions: BTreeSet<u64> = milestones.iter().map(|reached| reached.position).collect();
-    let position_if_listed = |(position, trace): (u64, StepTrace<'_>)| {
+    let position_if_listed = |(position, trace): (u64, &[TraceEvent])| {
         let is_listed = lists_every_event
             || filter.has_last_event && position == present
             || milestone_positions.contains(&position)
             || is_notable(session, position, trace);
-        (is_listed && trace.at_us().is_some()).then_some(position)
+        (is_listed && trace.first().map(|event| event.at_us).is_some()).then_some(position)
     };
     let past_traces = session.traces().rev().filter(|&(position, _)| early_end < position && position <= present);
     let mut positions: Vec<_> = past_traces.filter_map(position_if_listed).take(STEPS_MAX).collect();

@@ -10,7 +10,7 @@ use crate::app::common::view::wording::{self, language};
 use crate::milestone::{Milestone, summarise};
 use crate::moves::{MoveKind, Series, SeriesKind, moves_between, series_at, series_of};
 use crate::session::Session;
-use crate::sim::{Action, Command, Placed};
+use crate::sim::{Command, Placed};
 use std::sync::{Arc, Mutex, PoisonError};
 
 /// A run with more actions was made by a program. Naming its rounds would take long, and no timeline has room for them.
@@ -22,7 +22,7 @@ pub struct NamedMove {
     pub start: u64,
     pub end: u64,
     pub at_us: u64,
-    pub action: Action,
+    pub action: Command,
     /// Its action, its results or both, each with a row of its own in the list.
     names: Vec<String>,
     /// Such as `x=3`, if it writes one value.
@@ -59,7 +59,7 @@ impl NamedMove {
             _ if is_being_stepped_through => false,
             Some(MoveKind::Round) => self.delivers_several(),
             Some(_) => self.delivers_several() && present != self.end,
-            None => !matches!(self.action, Action::Command(Command::AddClient { .. })),
+            None => !matches!(self.action, Command::AddClient { .. }),
         }
     }
 }
@@ -116,7 +116,7 @@ struct Memory {
     moves: Arc<[NamedMove]>,
     run_generation: u64,
     language_code: &'static str,
-    actions: Vec<Placed<Action>>,
+    actions: Vec<Placed>,
 }
 
 /// Remembers the names, because a round has to be replayed to get one.
@@ -170,7 +170,7 @@ pub fn with_moves(
     for named in past.iter().rev().take(SHOWN_STEPS_MAX).chain(future) {
         // A single step keeps its name, which has its results. Only the move names the sides of a partition.
         let keeps_name = named.end - named.start == 1
-            && !matches!(named.action, Action::Command(Command::Partition { .. }))
+            && !matches!(named.action, Command::Partition { .. })
             && names.contains_key(&named.end);
         if named.is_listed_whole(present, is_playing) && !keeps_name {
             for position in named.start + 1..named.end {

@@ -14,8 +14,8 @@ use crate::milestone::{DefeatCause, Milestone};
 use crate::raft::{MemberChange, NoteCategory, ReplicaId, RoleKind, StateMachineRequest, TaskKind, Traffic, Verdict};
 use crate::session::{LostHeartbeat, Session};
 use crate::sim::{
-    Action, ClientTimer, Command, EventName, ExtendedNote, Input, InputSource, StepTrace, TraceEvent, TraceEventKind,
-    WorkKind, client_id, notes_of,
+    ClientTimer, Command, DiskNote, EventName, Input, InputSource, TraceEvent, TraceEventKind, WorkKind, client_id,
+    disk_notes_of, notes_of,
 };
 use crate::text::Sentence;
 use crate::{label, tr};
@@ -71,27 +71,18 @@ fn command_template(command: Command) -> Option<NameTemplate> {
         Command::Cancel { .. } => "step-cancelled",
         Command::Edit { .. } => "step-edited",
         Command::NumberEntries => "step-logs",
+        Command::SetSyncInterval { .. } => "step-sync-interval",
+        Command::SetDurations { .. } => "step-durations",
+        Command::StallDisk { duration_us: 0, .. } => "step-stall-ends",
+        Command::StallDisk { .. } => "step-stall",
+        Command::TakeBackup { .. } => "step-backup",
+        Command::RestartFromBackup { .. } => "step-from-backup",
+        Command::RestartTruncated { .. } => "step-damaged",
+        Command::FailTask { .. } => "step-task-failed",
+        Command::Reseed { .. } => "step-seed",
     };
     // `place` is the node on which the command acts.
     Some((label_id, command.place(), command.place()))
-}
-
-#[deny(clippy::wildcard_enum_match_arm)]
-fn action_template(action: Action) -> Option<NameTemplate> {
-    let label_id = match action {
-        Action::Command(command) => return command_template(command),
-        Action::SetSyncInterval { .. } => "step-sync-interval",
-        Action::SetDurations { .. } => "step-durations",
-        Action::StallDisk { duration_us: 0, .. } => "step-stall-ends",
-        Action::StallDisk { .. } => "step-stall",
-        Action::TakeBackup { .. } => "step-backup",
-        Action::RestartFromBackup { .. } => "step-from-backup",
-        Action::RestartTruncated { .. } => "step-damaged",
-        Action::FailTask { .. } => "step-task-failed",
-        Action::Reseed { .. } => "step-seed",
-        _ => return None,
-    };
-    Some((label_id, action.place(), action.place()))
 }
 
 /// What a node did, unless the names of the step's results already say so.
@@ -129,13 +120,13 @@ fn change_template(change: Change, input: &Input, results: &[Milestone]) -> Opti
 }
 
 /// The name of a step in which a node finishes slow work, such as a disk sync, or is busy with it.
-const fn work_template((node, note): (ReplicaId, ExtendedNote)) -> Option<NameTemplate> {
+const fn work_template((node, note): (ReplicaId, DiskNote)) -> Option<NameTemplate> {
     let label_id = match note {
-        ExtendedNote::WorkFinished { work: WorkKind::Apply, .. } => "step-applied",
-        ExtendedNote::WorkFinished { work: WorkKind::Snapshot, .. } => "step-snapshot-finished",
-        ExtendedNote::WorkFinished { .. } => "step-synced",
-        ExtendedNote::AcknowledgedSynced { .. } => "step-acknowledges",
-        ExtendedNote::TaskQueued { .. } | ExtendedNote::NodeBusy { .. } | ExtendedNote::QueueFull { .. } => "step-busy",
+        DiskNote::WorkFinished { work: WorkKind::Apply, .. } => "step-applied",
+        DiskNote::WorkFinished { work: WorkKind::Snapshot, .. } => "step-snapshot-finished",
+        DiskNote::WorkFinished { .. } => "step-synced",
+        DiskNote::AcknowledgedSynced { .. } => "step-acknowledges",
+        DiskNote::TaskQueued { .. } | DiskNote::NodeBusy { .. } | DiskNote::QueueFull { .. } => "step-busy",
         _ => return None,
     };
     Some((label_id, node, node))
@@ -213,8 +204,8 @@ fn queued_input_name(input: &Input) -> Option<Sentence> {
     }))
 }
 
-fn membership_request(session: &Session, action: Action) -> Option<Sentence> {
-    let Command::ChangeMembers { replica, how, who } = action.as_command()? else { return None };
+fn membership_request(session: &Session, action: Command) -> Option<Sentence> {
+    let Command::ChangeMembers { replica, how, who } = action else { return None };
     let label_id = match how {
         MemberChange::Add => "step-add-voters",
         MemberChange::Remove => "step-remove-members",
@@ -224,9 +215,9 @@ fn membership_request(session: &Session, action: Action) -> Option<Sentence> {
     Some(tr!(label_id, node = language().who(replica), members = wording::phrases(session).nodes(who)))
 }
 
-fn action_name(session: &Session, action: Action) -> Option<Sentence> {
+fn action_name(session: &Session, action: Command) -> Option<Sentence> {
     // The same command starts a node that has been added.
-    if let Action::Command(Command::Restart { replica, is_wiped: false }) = action
+    if let Command::Restart { replica, is_wiped: false } = action
         && replica.0 < session.base().replicas
     {
         return Some(sentence(("step-restarts", replica, replica)));
@@ -234,27 +225,25 @@ fn action_name(session: &Session, action: Action) -> Option<Sentence> {
     writes::direct_write(action)
         .or_else(|| writes::client_write(session, action))
         .or_else(|| membership_request(session, action))
-        .or_else(|| action_template(action).map(sentence))
+        .or_else(|| command_template(action).map(sentence))
 }
 
-fn action_of(input: &Input) -> Option<Action> {
-    let command_action = input.events.iter().find_map(|event| match event.what {
+fn action_of(input: &Input) -> Option<Command> {
+    input.events.iter().find_map(|event| match event.what {
         TraceEventKind::Command(command) => Some(command.into()),
         _ => None,
-    });
-    input.trace().action().or(command_action)
+    })
 }
 
 /// The name of an input that has done nothing notable. It is named after its trigger, unless it finishes slow work such
 /// as a disk sync.
 fn routine_name(session: &Session, namer: &MessageNamer, input: &Input) -> Sentence {
-    let trace = input.trace();
-    let trigger_sentence = || {
-        queued_input_name(input).or_else(|| trace.events.iter().find_map(|event| trigger_name(session, namer, event)))
-    };
-    let work_sentence = || trace.notes().find_map(work_template).map(sentence);
+    let trace = &input.events;
+    let trigger_sentence =
+        || queued_input_name(input).or_else(|| trace.iter().find_map(|event| trigger_name(session, namer, event)));
+    let work_sentence = || disk_notes_of(trace).find_map(work_template).map(sentence);
     let ends_work = !matches!(input.source, InputSource::Message(_))
-        && trace.notes().any(|(_, note)| matches!(note, ExtendedNote::WorkFinished { .. }));
+        && disk_notes_of(trace).any(|(_, note)| matches!(note, DiskNote::WorkFinished { .. }));
     let name = if ends_work { work_sentence() } else { trigger_sentence().or_else(work_sentence) };
     name.unwrap_or_else(|| tr!("step-task"))
 }
@@ -298,9 +287,9 @@ fn input_name(session: &Session, input: &Input, contents: &StepContents) -> Opti
 /// Drops the results that the name of an input includes: the append of a write that the user has sent, and the stepping
 /// down of a leader that has then answered a vote request.
 fn unnamed_results(inputs: &[Input], results: &[Milestone]) -> Vec<Milestone> {
-    let is_write = |input: &Input| matches!(action_of(input), Some(Action::Command(Command::Append { .. })));
+    let is_write = |input: &Input| matches!(action_of(input), Some(Command::Append { .. }));
     let votes_after_stepping_down = |input: &Input| {
-        action_of(input).is_none_or(|action| matches!(action, Action::Command(Command::RunNow { .. })))
+        action_of(input).is_none_or(|action| matches!(action, Command::RunNow { .. }))
             && matches!(change(&input.events, /* is_commit */ false),
                 Some(change @ Change::Deposed(_)) if change_template(change, input, results).is_some())
     };
@@ -321,7 +310,7 @@ pub(crate) fn joined(rows: Vec<String>) -> String {
 pub(crate) fn step_names(
     session: &Session,
     namer: &MessageNamer,
-    trace: StepTrace<'_>,
+    trace: &[TraceEvent],
     contents: &StepContents,
 ) -> Vec<String> {
     let mut inputs = told_inputs(trace);
@@ -329,7 +318,7 @@ pub(crate) fn step_names(
     let results = unnamed_results(&inputs, &contents.results);
     if input_count > SHORT_TEXT_INPUTS_MAX {
         let mut free_places = 1..SHORT_TEXT_INPUTS_MAX;
-        inputs.retain(|input| input.is_trigger || is_notable(input.trace()) && free_places.next().is_some());
+        inputs.retain(|input| input.is_trigger || is_notable(&input.events) && free_places.next().is_some());
     }
     let input_names: Vec<_> = inputs.iter().map(|input| input_name(session, input, contents)).collect();
     let mut result_names = result_names(session, &results, Span::Event);
@@ -344,7 +333,7 @@ pub(crate) fn step_names(
     for (input, name) in inputs.iter().zip(input_names) {
         match name {
             Some((name, /* is_cause */ true)) => parts.push(name.capital()),
-            None if !has_results || input_count > 1 && !is_notable(input.trace()) => {
+            None if !has_results || input_count > 1 && !is_notable(&input.events) => {
                 parts.push(routine_name(session, namer, input).capital());
             }
             // The results stand where the first of them may have come about.
@@ -365,7 +354,7 @@ pub(crate) fn step_names(
 }
 
 /// The name of an action, without its trace. `None` if it only ran an event early.
-pub(super) fn name_of_action(session: &Session, action: Action) -> Option<String> {
+pub(super) fn name_of_action(session: &Session, action: Command) -> Option<String> {
     Some(wording::plain(session, &action_name(session, action)?.capital()))
 }
 

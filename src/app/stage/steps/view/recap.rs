@@ -7,7 +7,7 @@ use crate::app::common::view::wording;
 use crate::moves::{Series, is_forced_timeout, series_of};
 use crate::raft::{ReplicaId, RoleKind};
 use crate::session::Session;
-use crate::sim::{Action, Command, MarkKind};
+use crate::sim::{Command, MarkKind};
 use std::collections::BTreeMap;
 
 const LINES_MAX: usize = 5;
@@ -27,7 +27,7 @@ fn has_line(session: &Session, series: Series<'_>) -> bool {
         // The win has its own line, and a second one could push out the fault that led to the election.
         return !has_won_since(session, action.place(), series.start());
     }
-    !matches!(action, Action::Command(Command::AddClient { .. } | Command::RunNow { .. }))
+    !matches!(action, Command::AddClient { .. } | Command::RunNow { .. })
 }
 
 /// The past moves with their positions, newest first.

@@ -3,7 +3,7 @@
 use super::list::{ListedStep, Names, StepFilter, extend_list};
 use crate::app::common::view::wording::language;
 use crate::session::Session;
-use crate::sim::{Action, Placed};
+use crate::sim::Placed;
 use std::collections::BTreeSet;
 use std::sync::{Arc, Mutex, PoisonError};
 
@@ -15,7 +15,7 @@ struct Memory {
     idle_positions: BTreeSet<u64>,
     run_generation: u64,
     language_code: &'static str,
-    actions: Vec<Placed<Action>>,
+    actions: Vec<Placed>,
 }
 
 impl Memory {
@@ -41,7 +41,7 @@ pub struct ShownSteps {
 }
 
 /// The last position at which two versions of a run agree.
-pub(super) fn last_shared_position(one: &[Placed<Action>], other: &[Placed<Action>]) -> u64 {
+pub(super) fn last_shared_position(one: &[Placed], other: &[Placed]) -> u64 {
     let shared_count = one.iter().zip(other).take_while(|(one, other)| one == other).count();
     [one, other].iter().filter_map(|actions| Some(actions.get(shared_count)?.step)).min().unwrap_or(u64::MAX)
 }

@@ -11,16 +11,16 @@ use crate::lesson::beat::{Beat, Fact};
 use crate::lesson::story::{Vocabulary, bids, committed_values, values_in_log};
 use crate::raft::{Replica, ReplicaId};
 use crate::session::Session;
-use crate::sim::{Action, Command};
+use crate::sim::Command;
 
 /// The title and the content of a box beside a server. A restart with an empty disk that is still ahead is shown as an
 /// empty spare machine. A backup is shown as an archive with the last price that it holds.
 fn spare_or_archive(session: &Session, id: ReplicaId) -> Option<(String, String)> {
     session.actions().iter().find_map(|action| match action.command {
-        Action::Command(Command::Restart { replica, is_wiped: true }) if replica == id => {
+        Command::Restart { replica, is_wiped: true } if replica == id => {
             (action.step >= session.position()).then(|| (label!("story-spare"), label!("story-empty")))
         }
-        Action::TakeBackup { replica } if replica == id => {
+        Command::TakeBackup { replica } if replica == id => {
             Some((label!("story-archive"), price(values_in_log(&session.after_step(action.step)?, id).last()?)))
         }
         _ => None,

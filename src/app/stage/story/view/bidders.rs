@@ -91,7 +91,7 @@ pub fn named_bidder(session: &Session, bidder: Bidder, story_place: StoryPlace<'
 
 /// The bids whose acknowledgement is still travelling, each with the node that committed it and the time of the commit.
 fn answered_bids(session: &Session) -> Vec<(Bid, ReplicaId, u64)> {
-    let past_steps = session.recent().rev().skip_while(|&(step, _)| step > session.begun());
+    let past_steps = session.traces().rev().skip_while(|&(step, _)| step > session.begun());
     let events = past_steps.flat_map(|(step, trace)| trace.iter().map(move |event| (step, event)));
     let commits = events
         .take_while(|(_, event)| event.at_us + BID_LATENCY_US > session.playhead_us())

@@ -38,8 +38,7 @@ impl Narrator<'_> {
     fn may_have_forgotten_vote(&self, node: ReplicaId) -> bool {
         let mut past_actions = self.session.actions().iter().filter(|action| action.step < self.session.position());
         let is_restart = |command| matches!(command, Command::Restart { replica, .. } if replica == node);
-        self.has_rule_change("volatile_vote")
-            && past_actions.any(|action| action.command.as_command().is_some_and(is_restart))
+        self.has_rule_change("volatile_vote") && past_actions.any(|action| is_restart(action.command))
     }
 
     fn price_at(&self, node: ReplicaId, offset: u64) -> Option<String> {

@@ -3,7 +3,7 @@
 use crate::app::stage::cluster::ui::svg::px;
 use crate::app::stage::cluster::view::lines::line_width;
 use crate::app::stage::steps::view::moves::NamedMove;
-use crate::sim::{Action, Command};
+use crate::sim::Command;
 use yew::prelude::*;
 
 // All lengths are pixels at a font size of 16 px.
@@ -21,12 +21,12 @@ const SHAPE_WIDTH: f64 = 8.0;
 const FONT_SIZE: f64 = 12.0;
 
 /// The CSS class and the shape of a move. `None` if a tick is enough.
-pub(super) const fn symbol(action: Action) -> Option<(&'static str, &'static str)> {
-    Some(match action.as_command() {
-        Some(Command::Append { .. } | Command::ClientRequest { .. }) => ("move-write", ENTRY),
-        Some(Command::Partition { .. } | Command::SetCut { is_cut: true, .. }) => ("move-wall", WALL),
-        Some(Command::Crash { .. } | Command::Shutdown { .. }) => ("move-crash", CROSS),
-        Some(Command::Restart { .. } | Command::Resume { .. } | Command::Heal | Command::SetCut { .. }) => {
+pub(super) const fn symbol(action: Command) -> Option<(&'static str, &'static str)> {
+    Some(match action {
+        Command::Append { .. } | Command::ClientRequest { .. } => ("move-write", ENTRY),
+        Command::Partition { .. } | Command::SetCut { is_cut: true, .. } => ("move-wall", WALL),
+        Command::Crash { .. } | Command::Shutdown { .. } => ("move-crash", CROSS),
+        Command::Restart { .. } | Command::Resume { .. } | Command::Heal | Command::SetCut { .. } => {
             ("move-repair", PLUS)
         }
         _ if action.is_fault() => ("move-fault", FLAG),

@@ -6,7 +6,7 @@ use crate::app::common::view::observation::{is_event_of, observed_trace};
 use crate::raft::{AnyKind, MessageSummary, ReplicaId};
 use crate::scenario::Run;
 use crate::session::Session;
-use crate::sim::{Action, Command, Extended, Placed, StepTrace, TraceEvent, TraceEventKind};
+use crate::sim::{Command, Placed, TraceEvent, TraceEventKind};
 
 /// An event of the node.
 #[derive(Clone, Debug)]
@@ -25,7 +25,7 @@ pub struct Observations {
     pub node: ReplicaId,
     /// The run and the actions from which `events` were read.
     base_run: Run,
-    actions: Vec<Placed<Action>>,
+    actions: Vec<Placed>,
     steps_read: u64,
     events: Vec<Observation>,
 }
@@ -55,7 +55,7 @@ impl Observations {
         let valid_until = differing_steps.fold(self.steps_read.min(session.position()), u64::min);
         self.events.truncate(self.events.partition_point(|event| event.step <= valid_until));
         if valid_until < session.position() {
-            session.visit(valid_until + 1, session.position(), &mut |step, trace| {
+            session.visit_traces(valid_until + 1, session.position(), &mut |step, trace| {
                 self.events.extend(observation(step, trace, node));
             });
         }
@@ -84,20 +84,14 @@ impl Observations {
 
     /// The node's part of the trace of its last event.
     pub fn last_trace(&self, session: &Session) -> Vec<TraceEvent> {
-        self.events
-            .last()
-            .map_or_else(Vec::new, |event| event.with_trace(session, self.node, |trace| trace.events.to_vec()))
+        self.events.last().map_or_else(Vec::new, |event| event.with_trace(session, self.node, |trace| trace.to_vec()))
     }
 }
 
 impl Observation {
     /// Passes the node's part of the event's trace to `read`.
-    pub fn with_trace<T: Default>(&self, session: &Session, node: ReplicaId, read: impl Fn(StepTrace<'_>) -> T) -> T {
-        let read_own_part = |trace: StepTrace<'_>| {
-            let mut extended = trace.extended.to_vec();
-            extended.retain(|event| matches!(event.kind, Extended::Message(_)));
-            read(StepTrace::new(&observed_trace(trace.events, node), &extended))
-        };
+    pub fn with_trace<T: Default>(&self, session: &Session, node: ReplicaId, read: impl Fn(&[TraceEvent]) -> T) -> T {
+        let read_own_part = |trace: &[TraceEvent]| read(&observed_trace(trace, node));
         let mut result = session.trace_at(self.step).map(read_own_part);
         if result.is_none() {
             session.visit_traces(self.step, self.step, &mut |_, trace| result = Some(read_own_part(trace)));

@@ -52,10 +52,8 @@ fn both_modes_reach_the_same_state_under_manual_schedules() {
     random_schedules(|session, context| {
         let comparison = mirror.get_or_insert_with(|| Mirror::new(session)).compare(session).unwrap();
         assert_ne!(comparison.executors.form, session.base().client.form, "{context}");
-        let reorders_tasks = session
-            .actions()
-            .iter()
-            .any(|it| matches!(it.command.as_command(), Some(Command::RunNow { event: EventName::Task { .. } })));
+        let reorders_tasks =
+            session.actions().iter().any(|it| matches!(it.command, Command::RunNow { event: EventName::Task { .. } }));
         assert!(reorders_tasks || !comparison.has_diverged, "{context}");
     });
 }

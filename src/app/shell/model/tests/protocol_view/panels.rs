@@ -14,7 +14,7 @@ fn the_diagram_has_the_order_of_the_events() {
         let sequence = sequence(session, 15, TrafficKinds::default());
         let (Some(first), Some(last)) = (sequence.events.first(), sequence.events.last()) else { return };
         let (mut deliveries, mut sends) = (Vec::new(), Vec::new());
-        session.visit(first.step, last.step, &mut |step, trace| {
+        session.visit_traces(first.step, last.step, &mut |step, trace| {
             for event in trace {
                 match event.what {
                     TraceEventKind::Delivered { from, number, is_wasted: false, .. } => {

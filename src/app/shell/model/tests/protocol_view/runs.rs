@@ -23,7 +23,7 @@ pub fn deliver(session: &mut Session, from: u8, to: u8) {
 }
 
 pub fn bulk(session: &mut Session, action: Bulk) {
-    session.perform_all(&action.commands(session)).unwrap();
+    session.act_all(&action.commands(session)).unwrap();
 }
 
 /// Calls `check` after each action of seeded random schedules, in both protocols and both executor modes. Every action

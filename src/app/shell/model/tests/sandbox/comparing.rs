@@ -8,7 +8,7 @@ use crate::app::stage::saved_runs::model::current::RunsMsg;
 use crate::moves::starts_something;
 use crate::raft::RoleKind;
 use crate::seeds::seeds;
-use crate::sim::{Action, Command, MarkKind};
+use crate::sim::{Command, MarkKind};
 
 const FAILOVER: &str = "Write, Deliver all, Crash, 1, Force timeout, 2, Deliver all";
 
@@ -166,7 +166,7 @@ fn a_request_never_crosses_a_wall_to_reach_a_leader() {
     let mut sandbox = Sandbox::elected(Family::PAPER);
     sandbox.click("Force timeout, 4, Deliver all, Partition, 4, Split, Write");
     sandbox.compare(ComparisonTarget::Protocol);
-    let is_write = |action| matches!(action, Action::Command(Command::Append { .. }));
+    let is_write = |action| matches!(action, Command::Append { .. });
     assert!(!sandbox.compared().actions().iter().any(|action| is_write(action.command)));
     assert!(sandbox.differences().ends_with("to node 4” fails, because the only leader is out of reach."));
     sandbox.go_to(sandbox.session().position() - 1);

@@ -83,8 +83,8 @@ fn a_write_reaches_the_other_protocols_leader_in_a_comparison() {
 
 /// Follows the state of the node that took the last write.
 fn expected_status(session: &Session) -> Option<RequestStatus> {
-    let mut commands = session.actions().iter().filter_map(|action| action.as_command());
-    let write = commands.rfind(|placed| matches!(placed.command, Command::Append { .. }))?;
+    let mut actions = session.actions().iter();
+    let write = actions.rfind(|placed| matches!(placed.command, Command::Append { .. }))?;
     let node = write.command.place();
     let before = session.after_step(write.step)?.status(node)?;
     let mut result = None;

@@ -15,7 +15,7 @@ use crate::practice::Kind;
 use crate::raft::{Family, ReplicaId};
 use crate::scenario::Run;
 use crate::setup::{Column, Role};
-use crate::sim::{Action, Command};
+use crate::sim::Command;
 use raftwerk_course::files;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
@@ -42,11 +42,11 @@ fn upgraded_tab(version: &str) -> Visit {
     tab
 }
 
-fn crash(node: u8) -> Action {
+fn crash(node: u8) -> Command {
     Command::Crash { replica: ReplicaId(node), keep_unflushed: false }.into()
 }
 
-fn commands(run: &Run) -> Vec<(u64, Action)> {
+fn commands(run: &Run) -> Vec<(u64, Command)> {
     run.commands.iter().map(|placed| (placed.step, placed.command)).collect()
 }
 

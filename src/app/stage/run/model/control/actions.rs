@@ -8,14 +8,14 @@ use crate::app::common::model::environment::PageEnvironment;
 use crate::app::stage::cluster::model::actions::{self, Selected};
 use crate::app::stage::run::model::toolbar::Toolbar;
 use crate::label;
-use crate::sim::{Action, Command, Plan};
+use crate::sim::{Command, Plan};
 use crate::text::Notice;
 
 impl RunControl<'_> {
     /// Performs the user's actions, with their [side effects](crate::app::stage::run::model::side_effects).
     pub(crate) fn perform_actions(
         &mut self,
-        actions: impl IntoIterator<Item = impl Into<Action>>,
+        actions: impl IntoIterator<Item = Command>,
         environment: &mut dyn PageEnvironment,
     ) {
         let actions = self.context().with_side_effects(actions.into_iter().map(Into::into).collect());
@@ -23,16 +23,14 @@ impl RunControl<'_> {
         let previous_client_count = client_count(self);
         self.perform_exactly(&actions, environment);
         // A new client does nothing until it is told to, so its card opens.
-        if matches!(actions.last(), Some(Action::Command(Command::AddClient { .. })))
-            && client_count(self) > previous_client_count
-        {
+        if matches!(actions.last(), Some(Command::AddClient { .. })) && client_count(self) > previous_client_count {
             self.view_state.close();
             self.view_state.select(u8::try_from(client_count(self) - 1).ok().map(Selected::Client));
         }
     }
 
     /// Performs actions as one edit, or schedules them if a time was set. Playback continues.
-    pub(crate) fn perform_exactly(&mut self, actions: &[Action], environment: &mut dyn PageEnvironment) {
+    pub(crate) fn perform_exactly(&mut self, actions: &[Command], environment: &mut dyn PageEnvironment) {
         // If the action runs the inspected event, the inspector stays open to show the result. During a task it
         // closes anyway, because it would suspend the playback that follows.
         let is_inspected = |event| actions == [Command::RunNow { event }.into()];
@@ -49,12 +47,12 @@ impl RunControl<'_> {
         self.skip_to_challenge_start();
         let Some(session) = self.runs.session_mut() else { return };
         // If any of the actions cannot be scheduled, all run at once, and the chosen time stays set for the next one.
-        let schedulable_actions: Option<Vec<Action>> =
+        let schedulable_actions: Option<Vec<Command>> =
             actions.iter().map(|&action| actions::schedulable(session, action)).collect();
         let schedule_at_us = self.schedule_at_us.take_if(|_| schedulable_actions.is_some());
         let previous_branch = session.branch();
         let result = match schedule_at_us {
-            None => session.perform_all(actions),
+            None => session.act_all(actions),
             Some(at_us) => schedulable_actions
                 .into_iter()
                 .flatten()
@@ -118,7 +116,7 @@ impl RunControl<'_> {
     }
 
     /// Cancels a scheduled action, unless a [challenge](crate::lesson::challenge::Challenge) is open.
-    pub fn unschedule(&mut self, plan: Plan<Action>, environment: &mut dyn PageEnvironment) {
+    pub fn unschedule(&mut self, plan: Plan, environment: &mut dyn PageEnvironment) {
         if self.context().challenge_attempt().is_some() {
             return self.refuse(label!("challenge-not-allowed"));
         }

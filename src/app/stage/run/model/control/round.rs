@@ -47,7 +47,7 @@ impl RunControl<'_> {
         if round.is_at_first_wave() {
             self.perform_actions(deliveries, environment);
         } else {
-            if let Err(error) = deliveries.into_iter().try_for_each(|delivery| session.perform_without_undo(delivery)) {
+            if let Err(error) = deliveries.into_iter().try_for_each(|delivery| session.act_without_undo(delivery)) {
                 *self.notice = Some(Notice::Cannot(error));
             }
             // Rebuild the state before the last event, so that the view can show what changed.

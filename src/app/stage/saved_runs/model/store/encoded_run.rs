@@ -3,7 +3,7 @@
 
 use crate::scenario::link::{self, LinkError};
 use crate::scenario::{
-    Code, InputError, POSITION_MAX, Run, action_from_wire, action_to_wire, read_json, v1, validate_action,
+    Code, InputError, POSITION_MAX, Run, command_from_wire, command_to_wire, read_json, v1, validate_command,
 };
 use crate::session::{BRANCHES_MAX, Fork, SavedBranch, Session};
 use serde::de::IgnoredAny;
@@ -50,7 +50,7 @@ impl StoredBranch {
             from,
             step,
             at_us,
-            command: action_to_wire(action),
+            command: command_to_wire(action),
         });
         Self { id, name, fork, length, link: run.to_link() }
     }
@@ -63,8 +63,8 @@ impl StoredBranch {
         let run = Run::from_link(&self.link)?.ok_or(LinkError::Damaged)?;
         let fork = match self.fork {
             Some(StoredFork { from, step, at_us, ref command }) => {
-                let action = action_from_wire(command)?;
-                validate_action("fork.command", &action, run.extensions.capacity(run.replicas))?;
+                let action = command_from_wire(command)?;
+                validate_command("fork.command", &action, run.extensions.capacity(run.replicas))?;
                 Some(Fork { from, step, at_us, command: action })
             }
             None => None,

@@ -4,6 +4,7 @@
 //! that the page can show its name, make it a button, and highlight it in the cluster view. [`Sentence::plain`]
 //! converts a sentence to plain text.
 
+use crate::label;
 use crate::raft::{ReplicaId, ReplicaSet};
 use crate::sim::FlightName;
 use std::borrow::Cow;
@@ -134,20 +135,41 @@ impl Sentence {
         self
     }
 
+    /// Lowers the first letter, unless the first word is a name.
+    fn lowercase(mut self) -> Self {
+        if let Some(Part::Text(text) | Part::Subject(_, text)) = self.parts.first_mut() {
+            *text = lowercase_first_word(text).into();
+        }
+        self
+    }
+
+    /// The text before the first full stop, and the text after it. `None` if there is only one sentence.
+    fn split_at_full_stop(&self) -> Option<(Self, Self)> {
+        let full_stop = label!("cause-full-stop");
+        let (index, (before, after)) = self.parts.iter().enumerate().find_map(|(index, part)| match part {
+            Part::Text(text) => Some((index, text.split_once(&full_stop)?)),
+            Part::Subject(..) => None,
+        })?;
+        let with_parts = |parts: &[Part]| Self { parts: parts.to_vec(), reference: self.reference };
+        let first = with_parts(&self.parts[..index]).and(before.to_owned().into());
+        let rest = Self::from(after.to_owned()).and(with_parts(&self.parts[index + 1..]));
+        (!rest.is_empty()).then_some((first, rest))
+    }
+
     /// Leaves out whatever follows the first full stop.
     pub(crate) fn first_sentence(&self) -> Self {
-        let full_stop = crate::label!("cause-full-stop");
-        let mut parts = Vec::new();
-        for part in &self.parts {
-            if let Part::Text(text) = part
-                && let Some((sentence, _)) = text.split_once(&full_stop)
-            {
-                parts.push(Part::Text(format!("{sentence}{}", full_stop.trim_end()).into()));
-                break;
-            }
-            parts.push(part.clone());
-        }
-        Self { parts, reference: self.reference }
+        let Some((first, _)) = self.split_at_full_stop() else { return self.clone() };
+        first.and(label!("cause-full-stop").trim_end().to_owned().into())
+    }
+
+    /// Shortens the text to one clause: "It refuses. The term is old. More detail." becomes "it refuses; the term is
+    /// old." A description of an event gives the decision and its reason in the first two sentences.
+    ///
+    /// Any of several hundred messages, and any paragraph of them, can be needed as a clause. A second wording of each
+    /// would have to be downloaded and kept in step with the first.
+    pub(crate) fn to_clause(&self) -> Self {
+        let Some((first, rest)) = self.split_at_full_stop() else { return self.clone().lowercase() };
+        first.lowercase().and(label!("cause-semicolon").into()).and(rest.first_sentence().lowercase())
     }
 
     #[must_use]
@@ -173,6 +195,14 @@ pub(super) fn selectable(referent: Referent, text: String) -> Sentence {
 pub fn capital(text: &str) -> String {
     let mut letters = text.chars();
     letters.next().into_iter().flat_map(char::to_uppercase).chain(letters).collect()
+}
+
+/// Lowers the first letter, unless the first word is a name such as AppendEntries or Raft.
+fn lowercase_first_word(text: &str) -> String {
+    let first_word = text.split(|letter: char| !letter.is_alphanumeric()).next().unwrap_or_default();
+    let is_name =
+        first_word.chars().skip(1).any(char::is_uppercase) || matches!(first_word, "Raft" | "Kafka" | "Fetch");
+    if is_name { text.to_owned() } else { first_word.to_lowercase() + &text[first_word.len()..] }
 }
 
 impl Part {
@@ -248,6 +278,18 @@ mod tests {
     #[test]
     fn capitalisation_is_not_limited_to_ascii() {
         assert_eq!(["élan", "узел", "节点", ""].map(capital), ["Élan", "Узел", "节点", ""]);
+    }
+
+    #[test]
+    fn a_clause_has_the_first_two_sentences_and_keeps_its_subjects() {
+        let text = says!("It refuses. {} is behind. More detail.", Sentence::from(node(0)).capital()).by("§5.4");
+        assert_eq!(text.to_clause(), says!("it refuses; {} is behind.", node(0)).by("§5.4"));
+        assert_eq!(text.first_sentence(), says!("It refuses.").by("§5.4"));
+        assert_eq!(says!("AppendEntries fails.").to_clause(), says!("AppendEntries fails."));
+
+        crate::text::select_language("zh");
+        assert_eq!(says!("甲。乙。丙。").to_clause(), says!("甲；乙。"));
+        assert_eq!(says!("甲。").to_clause(), says!("甲。"));
     }
 
     #[test]

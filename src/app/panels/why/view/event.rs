@@ -10,43 +10,8 @@ use crate::explain::{Explanation, Trigger, explain};
 use crate::raft::{AnyNote, ReplicaId, RoleKind};
 use crate::session::Session;
 use crate::sim::{Command, EventName, InputSource, TraceEvent, TraceEventKind, inputs_of, notes_of};
-use crate::text::{Part, Sentence};
-use crate::{label, tr};
-
-/// Lowers the first letter, unless the first word is a name such as AppendEntries or Raft.
-fn lowercase_first_word(text: &str) -> String {
-    let first_word = text.split(|letter: char| !letter.is_alphanumeric()).next().unwrap_or_default();
-    let is_name =
-        first_word.chars().skip(1).any(char::is_uppercase) || matches!(first_word, "Raft" | "Kafka" | "Fetch");
-    if is_name { text.to_owned() } else { first_word.to_lowercase() + &text[first_word.len()..] }
-}
-
-/// Turns the text of a note into one clause: "It refuses. The term is old. More detail." becomes "it refuses; the term
-/// is old." A note states its decision and the reason in the first two sentences, so the rest is omitted.
-pub(super) fn to_clause(mut text: Sentence) -> Sentence {
-    let (full_stop, semicolon) = (label!("cause-full-stop"), label!("cause-semicolon"));
-    let (part_count, mut starts_sentence, mut has_semicolon) = (text.parts.len(), true, false);
-    for index in 0..part_count {
-        let (Part::Text(words) | Part::Subject(_, words)) = &mut text.parts[index];
-        let mut rewritten_words = if starts_sentence { lowercase_first_word(words) } else { words.to_string() };
-        starts_sentence = false;
-        let is_last_part = index + 1 == part_count;
-        // The first full stop becomes a semicolon, and the second ends the clause. One at the very end stays.
-        while let Some((before, after)) =
-            rewritten_words.split_once(&full_stop).filter(|(_, after)| !(is_last_part && after.is_empty()))
-        {
-            if has_semicolon {
-                *words = format!("{before}{}", full_stop.trim_end()).into();
-                text.parts.truncate(index + 1);
-                return text;
-            }
-            (starts_sentence, has_semicolon) = (after.is_empty(), true);
-            rewritten_words = format!("{before}{semicolon}{}", lowercase_first_word(after));
-        }
-        *words = rewritten_words.into();
-    }
-    text
-}
+use crate::text::Sentence;
+use crate::tr;
 
 /// Describes one of the decisions of a step.
 pub(super) fn describe_note(session: &Session, step: u64, node: ReplicaId, note: AnyNote) -> Sentence {
@@ -55,7 +20,7 @@ pub(super) fn describe_note(session: &Session, step: u64, node: ReplicaId, note:
         let input = inputs_of(trace).into_iter().find(|input| notes_of(&input.events).any(|other| other == note));
         sentence = wording::step_phrases(session, &input.unwrap_or_default().events).note(node, &note);
     });
-    to_clause(sentence)
+    sentence.to_clause()
 }
 
 /// Replaces the sentence of `note`, which does not tell a leader or a restarted node from a follower.
@@ -65,14 +30,14 @@ pub(super) fn describe_protection(node: ReplicaId, note: AnyNote, protection: Le
         LeaderProtection::HasRestarted => tr!("cause-has-restarted"),
     };
     let message_id = if note.is_pre_vote() { "cause-pre-vote-rejected" } else { "cause-vote-ignored" };
-    to_clause(tr!(message_id, node = wording::language().who(node), reason = reason))
+    tr!(message_id, node, reason)
 }
 
 /// Says why a node rejected a request in this event.
 pub(super) fn describe_rejection(session: &Session, event: &TraceEvent) -> Sentence {
     let explanation = explain(std::slice::from_ref(event), /* is_open */ false);
     let trigger = Trigger::Task { replica: event.replica, kind: None };
-    to_clause(wording::phrases(session).step(&Explanation { trigger, ..explanation }))
+    wording::phrases(session).step(&Explanation { trigger, ..explanation }).to_clause()
 }
 
 /// Describes both the user's action in a step, if any, and its effects.
@@ -80,7 +45,7 @@ pub(super) fn describe_fully(session: &Session, step: u64) -> Sentence {
     let mut sentence = Sentence::default();
     session
         .visit_traces(step, step, &mut |_, trace| sentence = wording::describe(session, as_if_scheduled(trace), false));
-    to_clause(sentence)
+    sentence.to_clause()
 }
 
 /// Describes the user's action in a step, or else the node's main decision. A delivery or a timeout is described in the
@@ -133,5 +98,5 @@ pub(super) fn describe(session: &Session, step: u64, sent_hop: Option<Hop>) -> S
             (_, None) => wording::describe_input(session, trace, is_unfinished),
         };
     });
-    to_clause(sentence)
+    sentence.to_clause()
 }

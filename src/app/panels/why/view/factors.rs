@@ -1,7 +1,6 @@
 //! Names and describes the possible causes in the *Why?* panel. Each is a [`Factor`]: a fault, a request or a setting,
 //! such as a crash or a slow link. It consists of one or more actions, which are its `parts`.
 
-use super::event::to_clause;
 use crate::app::common::view::wording::{self, language};
 use crate::cause::{Factor, FactorKind, Part, Premise};
 use crate::raft::{ReplicaId, ReplicaSet};
@@ -160,7 +159,7 @@ pub(super) fn sentence(session: &Session, factor: &Factor) -> Sentence {
         (Command::RestartTruncated { replica, .. }, _) => {
             return tr!("cause-restarted-damaged", node = language().who(replica));
         }
-        _ => return to_clause(wording::action_sentence(session, &action)),
+        _ => return wording::action_sentence(session, &action).to_clause(),
     };
     let message_id = if factor.step() == 0 { "cause-from-start" } else { "cause-from-now" };
     tr!(message_id, state = condition)

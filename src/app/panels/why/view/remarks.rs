@@ -4,7 +4,7 @@
 //! - A deviation says what the standard rules would have done, if the user has changed a rule.
 //! - The general reason gives the rule or the assumption of the protocol that explains the whole chain.
 
-use super::event::{describe_protection, describe_rejection, to_clause};
+use super::event::{describe_protection, describe_rejection};
 use super::factors::factor_names;
 use super::text::{competing_candidates, rule_change_argument, unambiguous_entry_name};
 use crate::app::common::view::values::format_value;
@@ -25,7 +25,7 @@ fn deviation_sentence(session: &Session, difference: &Difference) -> Sentence {
     let terminology = wording::words(session);
     match difference {
         Difference::Decision(id, note) => {
-            let decision = to_clause(language().for_family(session.base().protocol.family()).note(*id, note));
+            let decision = language().for_family(session.base().protocol.family()).note(*id, note).to_clause();
             tr!("cause-standard-decision", decision = decision)
         }
         Difference::LeaderProtection(id, note, protection) => {

@@ -1,7 +1,7 @@
 //! The text of the *Why?* panel: the question, such as "Why is node 2 the leader?", and one sentence for each [`Link`]
 //! of the answer. The answer is a [`Chain`] of causes, and a link is one event in it.
 
-use super::event::{describe, describe_fully, describe_note, describe_protection, to_clause};
+use super::event::{describe, describe_fully, describe_note, describe_protection};
 use super::{factors, obstacles};
 use crate::app::common::view::entry_names::write_text;
 use crate::app::common::view::values::format_value;
@@ -220,7 +220,7 @@ pub fn link_sentence(inquiry: &Inquiry, chain_link: &Link) -> Sentence {
         }
         Event::Pending { request } => {
             let statement = requests::describe(session, request);
-            to_clause(phrases.join([statement.text, statement.reason]))
+            phrases.join([statement.text, statement.reason]).to_clause()
         }
         Event::Leaderless => tr!("cause-leaderless"),
         Event::Voters { voters } => phrases.about_nodes("cause-voters", voters),
@@ -403,11 +403,11 @@ pub fn link_sentence(inquiry: &Inquiry, chain_link: &Link) -> Sentence {
                 tr!("cause-term-decreased", node = node_name, term = phrases.term(violation.epoch))
             }
             Some(&first) => {
-                to_clause(violation::describe(session.sim(), phrases, first, /* missing_write */ None))
+                violation::describe(session.sim(), phrases, first, /* missing_write */ None).to_clause()
             }
             None => Sentence::default(),
         },
-        Event::Stalled => inquiry.stall().map(|stall| to_clause(stall::describe(session, stall))).unwrap_or_default(),
+        Event::Stalled => inquiry.stall().map(|stall| stall::describe(session, stall).to_clause()).unwrap_or_default(),
         Event::Other => describe(session, chain_link.step, chain_link.sent_hop),
     }
     .capital()

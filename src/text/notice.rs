@@ -1,5 +1,5 @@
 //! The short notices with which the page responds to the user, such as “this link cannot be opened”.
-//! [`PageTexts::notice`](super::PageTexts::notice) gives each its localised text.
+//! [`Phrases::notice_text`](super::Phrases::notice_text) gives each its localised text.
 
 use super::failure::Failure;
 use crate::scenario::link::LinkError;

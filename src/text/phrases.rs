@@ -145,7 +145,7 @@ impl Phrases {
         items.reduce(|list, next| tr!(for self, "name-list", list, next)).unwrap_or_default()
     }
 
-    /// Joins sentences into a paragraph, and skips empty ones. The result cites the first source that any of them cites.
+    /// Joins sentences into a paragraph, and skips empty ones. It cites the first source that any of them cites.
     pub fn join(self, sentences: impl IntoIterator<Item = Sentence>) -> Sentence {
         let sentences = sentences.into_iter().filter(|sentence| !sentence.is_empty());
         sentences.reduce(|first, second| tr!(for self, "name-sentences", first, second)).unwrap_or_default()

@@ -35,7 +35,7 @@ impl Phrases {
             Outcome::Waits => self.label("client-queued").into(),
             Outcome::Asked => self.label("client-no-response-yet").into(),
             Outcome::Acknowledged { offset } => {
-                label!(for self, "result-committed", offset = self.index( offset))
+                label!(for self, "result-committed", offset = self.index(offset))
             }
             Outcome::Refused => self.label("client-rejected").into(),
             Outcome::Unknown => self.label("client-unknown").into(),

@@ -26,6 +26,7 @@ const fn is_timeout(kind: TimerKind) -> bool {
 }
 
 impl Phrases {
+    /// Describes the effect of a command.
     pub fn command(self, command: &Command) -> Sentence {
         // A message in flight is identified by its sender, its receiver, its number on that link, and whether it is a
         // duplicate (`is_copy`).
@@ -100,7 +101,9 @@ impl Phrases {
             tr!(for self, "command-push-back", event = event_name(event), delay = self.short_duration(by_us))
         }
         Command::SpaceTimers { apart_us: 0 } => tr!(for self, "command-align-timers"),
-        Command::SpaceTimers { apart_us } => tr!(for self, "command-stagger-timers", interval = self.short_duration(apart_us)),
+        Command::SpaceTimers { apart_us } => {
+            tr!(for self, "command-stagger-timers", interval = self.short_duration(apart_us))
+        }
         Command::SetTimeout { replica: node, after_us: 0 } => tr!(for self, "command-time-out", node),
         Command::SetTimeout { replica: node, after_us } => {
             tr!(for self, "command-set-timeout", node, delay = self.short_duration(after_us))

@@ -174,8 +174,8 @@ impl Phrases {
         label!(for self, "value-clock-rate", rate = self.percent(rate_ppm))
     }
 
-    /// Describes the state of a link. `is_cut` means that this one link has been disconnected, and `is_blocked` that it
-    /// is either cut or crosses a partition.
+    /// Describes the state of a link. `is_blocked` means that this one link has been disconnected, which takes
+    /// precedence over a partition.
     pub fn link_state(self, is_blocked: bool, is_partitioned: bool) -> &'static str {
         match (is_blocked, is_partitioned) {
             (true, _) => self.label("link-state-blocked"),
@@ -193,7 +193,7 @@ impl Phrases {
     pub fn reply(self, status: ReplyStatus) -> Sentence {
         match status {
             ReplyStatus::Committed { offset } => {
-                tr!(for self, "result-committed", offset = self.index( offset))
+                tr!(for self, "result-committed", offset = self.index(offset))
             }
             ReplyStatus::Declined { leader: Some(leader) } => tr!(for self, "result-redirect", leader),
             ReplyStatus::Declined { leader: None } => tr!(for self, "result-no-leader"),

@@ -15,7 +15,7 @@ impl Phrases {
         let (commit_word, _) = self.terminology().committed;
         match fault {
             Fault::ContradictoryLeader { epoch: term } => {
-                tr!(for self, "halt-contradictory-leader", node, term = self.term( term))
+                tr!(for self, "halt-contradictory-leader", node, term = self.term(term))
             }
             Fault::TruncationBelowHighWatermark { offset, high_watermark: committed } => {
                 tr!(for self, "halt-truncation", node, offset, commit_word, committed)
@@ -32,7 +32,7 @@ impl Phrases {
         .capital()
     }
 
-    /// Reports that no branch can be created, because the limit of `limit` has been reached.
+    /// Reports that no branch can be created, because there are already `limit` of them.
     pub fn too_many_branches(self, limit: usize) -> Sentence {
         tr!(for self, "cannot-branch", limit)
     }
@@ -105,7 +105,7 @@ impl Phrases {
             }
             RequestError::Append(AppendError::Nothing) => tr!(for self, "request-nothing"),
             RequestError::Append(AppendError::TooLarge { count: entries }) => {
-                tr!(for self, "request-too-large", entries = self.entries( entries))
+                tr!(for self, "request-too-large", entries = self.entries(entries))
             }
             RequestError::Append(AppendError::Full) => tr!(for self, "request-full"),
             RequestError::ResignAhead { epoch: term, current } => {
@@ -119,8 +119,8 @@ impl Phrases {
         }
     }
 
-    /// Describes a step in one or two sentences, with a reference. Unlike [`input`](Self::input), it tells only the last
-    /// change of role.
+    /// Describes a step in one or two sentences, with a reference. Unlike [`input`](Self::input), it tells only the
+    /// last change of role.
     pub fn step(self, explanation: &Explanation) -> Sentence {
         self.input(explanation, &[])
     }
@@ -175,7 +175,14 @@ fn describe_client_note(phrases: Phrases, actor: ReplicaId, note: ClientNote) ->
             tr!(for phrases, "call-resent", actor, number, to, attempt = u16::from(attempt) + 1)
         }
         ClientNote::Taken { client, number, offset } => {
-            tr!(for phrases, "call-accepted", actor, client = phrases.client(client), number, offset = index_name(offset))
+            tr!(
+                for phrases,
+                "call-accepted",
+                actor,
+                client = phrases.client(client),
+                number,
+                offset = index_name(offset)
+            )
         }
         ClientNote::Declined { client, number, leader: Some(leader) } => {
             tr!(for phrases, "call-declined", actor, number, client = phrases.client(client), leader)
@@ -183,9 +190,18 @@ fn describe_client_note(phrases: Phrases, actor: ReplicaId, note: ClientNote) ->
         ClientNote::Declined { client, number, leader: None } => {
             tr!(for phrases, "call-no-leader", actor, client = phrases.client(client), number)
         }
-        ClientNote::Full { client, number } => tr!(for phrases, "call-full", actor, client = phrases.client(client), number),
+        ClientNote::Full { client, number } => {
+            tr!(for phrases, "call-full", actor, client = phrases.client(client), number)
+        }
         ClientNote::Committed { client, number, offset } => {
-            tr!(for phrases, "call-committed", actor, client = phrases.client(client), number, offset = index_name(offset))
+            tr!(
+                for phrases,
+                "call-committed",
+                actor,
+                client = phrases.client(client),
+                number,
+                offset = index_name(offset)
+            )
         }
         ClientNote::NoLonger { client, number } => {
             tr!(for phrases, "call-leadership-lost", actor, client = phrases.client(client), number)

@@ -52,7 +52,7 @@ impl Phrases {
         }
     }
 
-    /// The kinds of events by which the event list can be filtered. `view::EventFilter` identifies a kind by its index
+    /// The kinds of events by which the event list can be filtered. `EventFilter` identifies a kind by its index
     /// in this list.
     pub fn event_kinds(self) -> [&'static str; 8] {
         [
@@ -145,7 +145,7 @@ impl Phrases {
 
     /// A node's new role, with its term.
     pub fn role_in_term(self, role: RoleKind, term: u32) -> Sentence {
-        tr!(for self, "value-in-term", subject = self.terminology().role(role), term = self.term( term))
+        tr!(for self, "value-in-term", subject = self.terminology().role(role), term = self.term(term))
     }
 
     /// A node's role, or why it is down.
@@ -206,7 +206,7 @@ impl Phrases {
     /// The leader and term of which a state machine was last notified.
     pub fn notified_leader(self, term: u32, leader: Option<ReplicaId>) -> Sentence {
         let subject = leader.map_or_else(|| tr!(for self, "value-no-nodes"), |id| self.who(id));
-        tr!(for self, "value-in-term", subject, term = self.term( term))
+        tr!(for self, "value-in-term", subject, term = self.term(term))
     }
 
     /// Formats a duration: `250 µs`, `12 ms` or `1.500 ms`.

@@ -52,7 +52,7 @@ fn violation_sentence(phrases: Phrases, property: Property, term: u32, missing_w
     }
     let (commit_word, _) = terminology.committed;
     match property {
-        Property::ElectionSafety => tr!(for phrases, "violated-election-safety", term = phrases.term( term)).capital(),
+        Property::ElectionSafety => tr!(for phrases, "violated-election-safety", term = phrases.term(term)).capital(),
         Property::LeaderAppendOnly => tr!(for phrases, "violated-leader-append-only"),
         Property::LogMatching => {
             tr!(for phrases, "violated-log-matching", index_word = terminology.place, term_word = terminology.epoch)
@@ -198,7 +198,7 @@ impl Phrases {
                 tr!(for self, "reason-down-empty", term = term_name(term))
             }
             Reason::Down { epoch: term, entries } => {
-                tr!(for self, "reason-down", term = term_name(term), entries = self.entries( entries))
+                tr!(for self, "reason-down", term = term_name(term), entries = self.entries(entries))
             }
             Reason::Paused => tr!(for self, "reason-paused"),
             Reason::Leads { of: 1, .. } => tr!(for self, "reason-leads-alone"),

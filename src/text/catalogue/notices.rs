@@ -7,7 +7,8 @@ use crate::text::{Failure, Notice, Phrases};
 use crate::{label, tr};
 
 impl Phrases {
-    /// Describes invalid input. The error's detail is always in English, so other languages add its translated category.
+    /// Describes invalid input. The error's detail is always in English, so other languages add its translated
+    /// category.
     pub fn invalid_input(self, error: &InputError) -> String {
         let detail = error.says.as_str();
         match error.code {
@@ -51,8 +52,8 @@ impl Phrases {
             Notice::CannotRead(reason) => cannot_open(reason.clone()),
             Notice::Failed(failure) => failure.text(self),
             Notice::LostRun => self.label("notice-lost-run").into(),
-            // The replay of a shared run differs from the original. The text says where, such as between commands 2 and 3,
-            // or between the last command and the moment that was shared.
+            // The replay of a shared run differs from the original. The text says where, such as between commands 2
+            // and 3, or between the last command and the moment that was shared.
             Notice::Differs(difference, command_count) => {
                 let name_command = |number: usize| {
                     if number == 0 {

@@ -36,7 +36,7 @@ impl Phrases {
         tr!(for self, "view-connect", node)
     }
 
-    /// The label of the menu item that replaces a voter with the node `id`.
+    /// The label of the menu item that replaces a voter with `node`.
     pub fn replace_voter_label(self, node: ReplicaId) -> Sentence {
         tr!(for self, "view-replace-voter", node)
     }

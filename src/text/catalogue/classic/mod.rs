@@ -65,7 +65,7 @@ pub fn message_name(phrases: Phrases, summary: &MessageSummary<MessageKind>) -> 
         (MessageKind::Vote, Verdict::Granted) => phrases.label("message-granted").into(),
         (MessageKind::Vote, _) | (MessageKind::Appended, Verdict::Refused) => phrases.label("message-rejected").into(),
         (MessageKind::AppendEntries, _) => {
-            label!(for phrases, "message-append-entries", term, entries = phrases.entries( summary.entries))
+            label!(for phrases, "message-append-entries", term, entries = phrases.entries(summary.entries))
         }
         (MessageKind::Heartbeat, _) => label!(for phrases, "message-heartbeat", term),
         (MessageKind::Appended, _) if summary.entries == 0 => phrases.label("message-ack").into(),

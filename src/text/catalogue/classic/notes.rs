@@ -20,12 +20,7 @@ fn describe_log_end(phrases: Phrases, LogEnd { epoch: term, end: index }: LogEnd
     if index == 0 {
         tr!(for phrases, "raft-log-empty")
     } else {
-        tr!(
-            for phrases,
-            "raft-log-end",
-            term = phrases.term( term),
-            index = describe_index(phrases, index)
-        )
+        tr!(for phrases, "raft-log-end", term = phrases.term(term), index = describe_index(phrases, index))
     }
 }
 
@@ -64,14 +59,10 @@ fn describe_role_change(
             (None, _) => tr!(for phrases, "raft-higher-term-withdraws", node, term),
         }
         .by("Raft §5.1"),
-        _ => tr!(
-            for phrases,
-            "raft-follows",
-            node,
-            leader = leader.map(|id| phrases.who(id)).unwrap_or_default(),
-            term
-        )
-        .by("Raft §5.2"),
+        _ => {
+            tr!(for phrases, "raft-follows", node, leader = leader.map(|id| phrases.who(id)).unwrap_or_default(), term)
+                .by("Raft §5.2")
+        }
     }
 }
 
@@ -178,29 +169,33 @@ pub fn describe(phrases: Phrases, node: ReplicaId, note: &Note) -> Sentence {
         }
         Note::NoOp { index } => tr!(for phrases, "raft-no-op", index = index_name(index)).by("Raft §8 · §5.4.2"),
         Note::Appended { count, last } => {
-            tr!(for phrases, "raft-appended", node, entries = phrases.entries( count), last)
+            tr!(for phrases, "raft-appended", node, entries = phrases.entries(count), last)
         }
-        Note::Overwrote { from, cut: deleted, count: appended } => tr!(
-            for phrases,
-            "raft-overwrote",
-            node,
-            from = index_name(from),
-            deleted = phrases.entries( deleted),
-            appended = phrases.entries( appended)
-        ),
+        Note::Overwrote { from, cut: deleted, count: appended } => {
+            tr!(
+                for phrases,
+                "raft-overwrote",
+                node,
+                from = index_name(from),
+                deleted = phrases.entries(deleted),
+                appended = phrases.entries(appended)
+            )
+        }
         Note::InStep { last } => tr!(for phrases, "raft-up-to-date", node, last).by("Raft §5.2"),
         // `has` is the term of the follower's entry at prevLogIndex, or 0 if it has none.
         Note::Mismatch { prev: EntryId { index, .. }, has: 0 } => {
             tr!(for phrases, "raft-entry-missing", node, index = index_name(index))
         }
-        Note::Mismatch { prev: EntryId { term: expected, index }, has: found } => tr!(
-            for phrases,
-            "raft-mismatch",
-            node,
-            index = index_name(index),
-            found = term_name(found),
-            expected = term_name(expected)
-        ),
+        Note::Mismatch { prev: EntryId { term: expected, index }, has: found } => {
+            tr!(
+                for phrases,
+                "raft-mismatch",
+                node,
+                index = index_name(index),
+                found = term_name(found),
+                expected = term_name(expected)
+            )
+        }
         Note::Matched { by: follower, index } => {
             tr!(for phrases, "raft-matched", node, follower, index = index_name(index))
         }

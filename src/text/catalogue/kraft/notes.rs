@@ -99,10 +99,15 @@ pub fn describe(phrases: Phrases, node: ReplicaId, note: &Note) -> Sentence {
                 .by("KIP-595 · Raft §5.4.1")
         }
         Note::VotedAgain { to, before, epoch } => shared::voted_again(phrases, node, to, before, epoch_name(epoch)),
-        Note::Granted { to, epoch, pre_vote: true, theirs, .. } => {
-            tr!(for phrases, "kraft-pre-vote-granted", node, to, epoch = epoch_name(epoch), theirs = describe_log(theirs))
-                .by("KIP-996")
-        }
+        Note::Granted { to, epoch, pre_vote: true, theirs, .. } => tr!(
+            for phrases,
+            "kraft-pre-vote-granted",
+            node,
+            to,
+            epoch = epoch_name(epoch),
+            theirs = describe_log(theirs)
+        )
+        .by("KIP-996"),
         Note::Granted { to, epoch: term, theirs, .. } => {
             tr!(for phrases, "event-vote-granted", node, to, term = epoch_name(term), theirs = describe_log(theirs))
                 .by("KIP-595 · Raft §5.4.1")
@@ -125,10 +130,14 @@ pub fn describe(phrases: Phrases, node: ReplicaId, note: &Note) -> Sentence {
                 Refusal::Fetched(leader) => {
                     tr!(for phrases, "rejection-fetched", leader, term = epoch_name(term)).by("KAFKA-17641")
                 }
-                Refusal::OwnCandidate => tr!(for phrases, "rejection-own-vote", term = epoch_name(term)).by("Raft §5.2"),
+                Refusal::OwnCandidate => {
+                    tr!(for phrases, "rejection-own-vote", term = epoch_name(term)).by("Raft §5.2")
+                }
                 Refusal::Leads => tr!(for phrases, "rejection-leads", term = epoch_name(term)),
                 Refusal::HasResigned => tr!(for phrases, "rejection-has-resigned", term = epoch_name(term)),
-                Refusal::OldEpoch => tr!(for phrases, "rejection-stale", term = epoch_name(term)).by("KIP-595 · Raft §5.1"),
+                Refusal::OldEpoch => {
+                    tr!(for phrases, "rejection-stale", term = epoch_name(term)).by("KIP-595 · Raft §5.1")
+                }
                 Refusal::NotMeant => tr!(for phrases, "rejection-wrong-voter").by("KIP-853"),
                 Refusal::Invalid => tr!(for phrases, "rejection-invalid"),
             };
@@ -152,14 +161,9 @@ pub fn describe(phrases: Phrases, node: ReplicaId, note: &Note) -> Sentence {
         }
         Note::NotLeader { from, leader: Some(leader) } => tr!(for phrases, "kraft-redirect", node, from, leader),
         Note::NotLeader { from, leader: None } => tr!(for phrases, "kraft-not-leader", node, from),
-        Note::Served { to, offset, records } => tr!(
-            for phrases,
-            "kraft-served",
-            node,
-            records = phrases.entries( records),
-            to,
-            offset = offset_name(offset)
-        ),
+        Note::Served { to, offset, records } => {
+            tr!(for phrases, "kraft-served", node, records = phrases.entries(records), to, offset = offset_name(offset))
+        }
         // The leader has no new records, so it holds the Fetch until some arrive or the wait is over.
         Note::Parked { from, offset } => tr!(for phrases, "kraft-parked", from, offset, node),
         Note::ToldDiverging { to, epoch, end_offset } => {
@@ -167,12 +171,15 @@ pub fn describe(phrases: Phrases, node: ReplicaId, note: &Note) -> Sentence {
         }
         Note::WaitOver { to } => tr!(for phrases, "kraft-wait-over", node, to),
         Note::Appended { count: records, end_offset } => {
-            tr!(for phrases, "kraft-appended", node, records = phrases.entries( records), end_offset)
+            tr!(for phrases, "kraft-appended", node, records = phrases.entries(records), end_offset)
         }
-        Note::Truncated { end_offset } => tr!(for phrases, "kraft-truncated", node, end_offset).by("KIP-595 · Raft §5.3"),
+        Note::Truncated { end_offset } => {
+            tr!(for phrases, "kraft-truncated", node, end_offset).by("KIP-595 · Raft §5.3")
+        }
         Note::UpToDate { end_offset } => tr!(for phrases, "kraft-up-to-date", node, end_offset),
         Note::LeaderChangeAppended { offset } => {
-            tr!(for phrases, "kraft-leader-change-appended", node, offset = offset_name(offset)).by("KIP-595 · Raft §5.4.2")
+            tr!(for phrases, "kraft-leader-change-appended", node, offset = offset_name(offset))
+                .by("KIP-595 · Raft §5.4.2")
         }
         Note::HighWatermark { to } => tr!(for phrases, "kraft-high-watermark", node, to).by("KIP-595 · Raft §5.3"),
         // A majority has reached the offset `majority`, but not yet stored the first record of the leader's epoch.
@@ -193,16 +200,18 @@ pub fn describe(phrases: Phrases, node: ReplicaId, note: &Note) -> Sentence {
             tr!(for phrases, "kraft-heard-leader", node, leader, epoch = epoch_name(epoch))
         }
         Note::Acknowledged { by: voter } => tr!(for phrases, "kraft-acknowledged", node, voter),
-        Note::AppendTaken { offset, count: records } => tr!(
-            for phrases,
-            "kraft-append-accepted",
-            node,
-            records = phrases.entries( records),
-            offset = offset_name(offset)
-        ),
+        Note::AppendTaken { offset, count: records } => {
+            tr!(
+                for phrases,
+                "kraft-append-accepted",
+                node,
+                records = phrases.entries(records),
+                offset = offset_name(offset)
+            )
+        }
         // The leader writes the batch of accepted records to its log.
         Note::Drained { count: records, end_offset } => {
-            tr!(for phrases, "kraft-drained", node, records = phrases.entries( records), end_offset)
+            tr!(for phrases, "kraft-drained", node, records = phrases.entries(records), end_offset)
         }
         Note::VotersChanged { added, removed } if added.is_empty() => {
             tr!(for phrases, "kraft-voters-removed", node, removed).by("KIP-853")
@@ -250,7 +259,9 @@ pub fn describe(phrases: Phrases, node: ReplicaId, note: &Note) -> Sentence {
             tr!(for phrases, "kraft-resign-asked", node, epoch = epoch_name(epoch))
         }
         Note::ShutdownAsked { timeout_ms } => tr!(for phrases, "kraft-shutdown-asked", node, timeout_ms),
-        Note::ShutdownEnded { ended: ShutdownOutcome::TimedOut, .. } => tr!(for phrases, "kraft-shutdown-expired", node),
+        Note::ShutdownEnded { ended: ShutdownOutcome::TimedOut, .. } => {
+            tr!(for phrases, "kraft-shutdown-expired", node)
+        }
         Note::ShutdownEnded { leader: Some(leader), .. } if leader != node => {
             tr!(for phrases, "kraft-shutdown-ended", node, leader)
         }

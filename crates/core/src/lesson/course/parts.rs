@@ -23,8 +23,8 @@ impl Course {
         Self::of_steps(Source::Walkthrough(walkthrough), title, steps, LessonStart::default())
     }
 
-    /// Switches the included lessons to the language of `lessons`. It does nothing if that would change which lessons or
-    /// chapters are missing, because the steps would no longer correspond.
+    /// Switches the included lessons to the language of `lessons`. It does nothing if that would change which lessons
+    /// or chapters are missing, because the steps would no longer correspond.
     #[doc(hidden)]
     pub fn translate_parts(&mut self, lessons: &[Lesson]) {
         let translated_course =

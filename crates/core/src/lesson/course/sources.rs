@@ -9,8 +9,8 @@ use crate::lesson::{Chapter, Lesson, LessonStart, Question, Timing, Variant};
 use crate::session::{Condition, Session};
 
 impl Course {
-    /// Starts a lesson. Each chapter becomes a step, and the challenge becomes the last one. `None` if the lesson has no
-    /// such chapter or variant.
+    /// Starts a lesson. Each chapter becomes a step, and the challenge becomes the last one. `None` if the lesson has
+    /// no such chapter or variant.
     #[must_use]
     pub fn new(lesson: &Lesson, start: LessonStart) -> Option<Self> {
         let steps = match &lesson.story {

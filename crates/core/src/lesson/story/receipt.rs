@@ -28,13 +28,7 @@ pub enum Status {
     ReplacedOn(ReplicaId),
 }
 
-impl Status {
-    /// Whether the bidder was told "saved", and cannot rely on it.
-    #[must_use]
-    pub const fn is_broken(self) -> bool {
-        !matches!(self, Self::Waiting | Self::Unanswered | Self::Saved)
-    }
-}
+impl Status {}
 
 /// A write of the price `value`, which a bidder sends to a node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -26,7 +26,7 @@ pub enum Kind {
     Seed,
     /// A checkbox.
     Checkbox(fn(&Run) -> Option<bool>, fn(&mut Run, bool)),
-    /// An index into the options that the message catalogue lists for the field.
+    /// An index into the options that `Phrases::setting_options` lists for the field.
     Choice(fn(&Run) -> Option<usize>, fn(&mut Run, usize)),
 }
 

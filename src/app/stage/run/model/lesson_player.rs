@@ -121,8 +121,8 @@ impl LessonPlayer {
         self.course.as_ref().is_some_and(Course::has_task)
     }
 
-    /// Gives the current or paused lesson, or those that a walkthrough includes, their text from `lessons`. The progress
-    /// is kept.
+    /// Gives the current or paused lesson, or those that a walkthrough includes, their text from `lessons`. The
+    /// progress is kept.
     pub(crate) fn translate(&mut self, lessons: &[Lesson]) {
         for course in self.course.iter_mut().chain(&mut self.paused_course) {
             if let Some(lesson) = lessons.iter().find(|lesson| lesson.name == course.name()) {

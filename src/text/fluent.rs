@@ -5,9 +5,7 @@
 //! That keeps nodes and entries selectable, and user text is never interpreted.
 
 use super::changed_rules::Suffixes;
-use super::phrases::Phrases;
 use super::sentence::{GlossaryTerm, Part, Referent, Sentence};
-use crate::raft::{ReplicaId, ReplicaSet};
 use fluent_bundle::concurrent::FluentBundle;
 use fluent_bundle::{FluentArgs, FluentResource, FluentValue};
 use std::borrow::Cow;
@@ -27,12 +25,6 @@ pub struct Language {
     pub name: &'static str,
     /// `None` if the page downloads the wording when the language is selected.
     embedded_wording: Option<Wording>,
-}
-
-impl Language {
-    pub fn phrases(&self) -> Phrases {
-        Phrases::of_bundle(bundle_index(self.code))
-    }
 }
 
 /// Takes the names of a language's Fluent files once, and defines both ways to load them: the list `FILES` for
@@ -112,7 +104,7 @@ const MARKERS: RangeInclusive<char> = '\u{e000}'..='\u{e0ff}';
 const GLOSSARY_MARKER: char = '\u{e100}';
 
 /// Formats a message as a [`Sentence`](crate::text::Sentence): `tr!("id", count = 3)` in the current language, or
-/// `tr!(for phrases, "id", count = 3)` in the language and under the rules of some [`Phrases`].
+/// `tr!(for phrases, "id", count = 3)` in the language and rules of some [`Phrases`](crate::text::Phrases).
 ///
 /// A bare argument `node` is short for `node = node`. A `ReplicaId` or a `ReplicaSet` becomes a selectable name.
 #[doc(hidden)]
@@ -124,7 +116,7 @@ macro_rules! tr {
         let phrases: $crate::text::Phrases = $phrases;
         phrases.format($id, &[$((
             stringify!($name),
-            $crate::text::fluent::IntoArgument::into_argument($crate::tr!(@value $name $($value)?), phrases),
+            $crate::text::IntoArgument::into_argument($crate::tr!(@value $name $($value)?), phrases),
         )),*])
     }};
     ($($message:tt)*) => {
@@ -171,31 +163,8 @@ impl From<&str> for Argument {
     }
 }
 
-/// A value that can be passed to a message. Nodes and clients are named in the message's language.
-pub trait IntoArgument {
-    fn into_argument(self, phrases: Phrases) -> Argument;
-}
-
-impl<T: Into<Argument>> IntoArgument for T {
-    fn into_argument(self, _: Phrases) -> Argument {
-        self.into()
-    }
-}
-
-impl IntoArgument for ReplicaId {
-    fn into_argument(self, phrases: Phrases) -> Argument {
-        phrases.who(self).into()
-    }
-}
-
-impl IntoArgument for ReplicaSet {
-    fn into_argument(self, phrases: Phrases) -> Argument {
-        phrases.nodes(self).into()
-    }
-}
-
 /// The position of a language's bundle, or of the fallback's if the code is unknown.
-fn bundle_index(code: &str) -> usize {
+pub(super) fn bundle_index(code: &str) -> usize {
     LANGUAGES.iter().position(|language| language.code == code).unwrap_or(FALLBACK_INDEX)
 }
 

@@ -31,7 +31,7 @@ pub use languages::current_language;
 pub(crate) use languages::select_language;
 pub use legend::{LegendSection, LegendSymbol};
 pub use notice::Notice;
-pub use phrases::{Phrases, STABLE};
+pub use phrases::{IntoArgument, Phrases, STABLE};
 use sentence::selectable;
 pub use sentence::{GlossaryTerm, Part, Referent, Sentence, capital, holes};
 #[doc(hidden)]

@@ -4,7 +4,7 @@
 //! terms and entries, and a few sentences about elections. The other methods are in `catalogue`.
 
 use super::changed_rules::Suffixes;
-use super::fluent::{self, Argument, PACKAGE_INDEX};
+use super::fluent::{self, Argument, Language, PACKAGE_INDEX};
 use super::languages::current_index;
 use super::sentence::{Referent, Sentence, selectable};
 use super::terminology::Terminology;
@@ -29,9 +29,38 @@ pub struct Phrases {
 /// English with frozen field keys, field values, message names and property names, for output that programs read.
 pub const STABLE: Phrases = Phrases::of_bundle(PACKAGE_INDEX);
 
+impl Language {
+    pub fn phrases(&self) -> Phrases {
+        Phrases::of_bundle(fluent::bundle_index(self.code))
+    }
+}
+
+/// A value that can be passed to a message. Nodes and clients are named in the message's language.
+pub trait IntoArgument {
+    fn into_argument(self, phrases: Phrases) -> Argument;
+}
+
+impl<T: Into<Argument>> IntoArgument for T {
+    fn into_argument(self, _: Phrases) -> Argument {
+        self.into()
+    }
+}
+
+impl IntoArgument for ReplicaId {
+    fn into_argument(self, phrases: Phrases) -> Argument {
+        phrases.who(self).into()
+    }
+}
+
+impl IntoArgument for ReplicaSet {
+    fn into_argument(self, phrases: Phrases) -> Argument {
+        phrases.nodes(self).into()
+    }
+}
+
 impl Phrases {
     #[expect(clippy::cast_possible_truncation, reason = "there are few languages")]
-    pub(super) const fn of_bundle(index: usize) -> Self {
+    const fn of_bundle(index: usize) -> Self {
         Self { bundle_index: index as u8, family: Family::PAPER, suffixes: Suffixes::STANDARD }
     }
 

@@ -31,12 +31,10 @@ pub use receipt::{
 pub(super) use text::plain_narration;
 pub use text::{ChapterText, FigureBox, FigureRule, RetestText, Text, TrialText};
 
-use super::Lesson;
 use super::beat::Beat;
 use super::challenge::Challenge;
 use crate::session::Session;
 use serde::{Deserialize, Serialize};
-use std::sync::Arc;
 
 /// The id of the story among the lessons.
 pub const NAME: &str = "invent-raft";
@@ -180,28 +178,5 @@ impl Story {
     #[must_use]
     pub fn start_of(&self, part_index: usize) -> usize {
         self.chapters.partition_point(|chapter| chapter.part < part_index)
-    }
-}
-
-impl From<Story> for Lesson {
-    fn from(story: Story) -> Self {
-        let (minutes, next) = if story.is_tour() { (3, NAME) } else { (25, "who-leads") };
-        let text_only = |chapter: &Chapter| super::Chapter {
-            wording: story.text_of(chapter).to_wording(chapter.correct_trial()),
-            ..super::Chapter::default()
-        };
-        Self {
-            name: story.name.to_owned(),
-            title: story.text.title.clone(),
-            keywords: story.text.found_by.clone(),
-            // It is listed under no heading.
-            topic: usize::MAX,
-            minutes,
-            thumbnail_link: story.chapters[0].clip.run.clone(),
-            next: next.to_owned(),
-            chapters: story.chapters.iter().map(text_only).collect(),
-            story: Some(Arc::new(story)),
-            ..Self::default()
-        }
     }
 }

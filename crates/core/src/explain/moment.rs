@@ -64,12 +64,11 @@ pub enum Change {
 /// committed entries for the first time. A follower that only learns of a commit makes no change.
 #[must_use]
 pub fn change(trace: &[TraceEvent], is_commit: bool) -> Option<Change> {
-    let restores_disk = || {
-        trace.iter().any(|event| {
-            matches!(
-                event.what,
-                TraceEventKind::Command(Command::RestartFromBackup { .. } | Command::RestartTruncated { .. })
-            )
+    // The start of the run is no change, and most commands that start a node are changes themselves.
+    let has_other_start = || {
+        trace.iter().any(|event| match event.what {
+            TraceEventKind::Command(command) => !command.concerns_disk(),
+            kind => kind == TraceEventKind::Began,
         })
     };
     let change = |event: &TraceEvent| {
@@ -87,7 +86,7 @@ pub fn change(trace: &[TraceEvent], is_commit: bool) -> Option<Change> {
             }
             // A restart from a backup or with a damaged log can be impossible, so only the node's note proves it.
             TraceEventKind::Note(note)
-                if note.role_change().is_some_and(|change| change.from.is_none()) && restores_disk() =>
+                if note.role_change().is_some_and(|change| change.from.is_none()) && !has_other_start() =>
             {
                 Change::Started(id)
             }

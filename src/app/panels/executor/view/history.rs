@@ -91,7 +91,10 @@ impl<'a> NodeHistory<'a> {
                     let is_unrelated =
                         |later: &TraceEvent| starts_other_work(later) || later.replica != node || later.at_us != at_us;
                     let effects = events[index + 1..].split(is_unrelated).next().unwrap_or_default();
-                    let preceding_event = events[..index].last().copied();
+                    let preceding_event = events[..index]
+                        .iter()
+                        .rfind(|earlier| !matches!(earlier.what, TraceEventKind::Disk(_)))
+                        .copied();
                     history.tasks.push(PastTask { node, number, kind, at_us, message, preceding_event, effects });
                 }
                 _ => {}

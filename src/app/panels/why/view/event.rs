@@ -81,8 +81,10 @@ pub(super) fn describe(session: &Session, step: u64, sent_hop: Option<Hop>) -> S
             }
             (Trigger::Began, _) => wording::describe_input(session, original_trace, is_unfinished),
             _ if fault.is_some() || refusal.is_some() => wording::describe_input(session, trace, is_unfinished),
-            // What a disk has lost is in the notes.
-            (Trigger::Command(command), _) if command.concerns_disk() => {
+            // Only the notes say what a disk has lost, or that a busy node cannot run the task that is to fail.
+            (Trigger::Command(command), _)
+                if command.concerns_disk() || matches!(command, Command::FailTask { .. }) =>
+            {
                 wording::describe_input(session, trace, is_unfinished)
             }
             (Trigger::Command(command), _) => wording::action_sentence(session, &command.into()),

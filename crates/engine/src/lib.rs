@@ -1,6 +1,5 @@
 #![doc = include_str!("crate.md")]
 
-mod compat;
 pub mod executor;
 pub mod raft;
 pub mod sim;

@@ -198,7 +198,7 @@ impl Phrases {
             ReplyStatus::Declined { leader: Some(leader) } => tr!(for self, "result-redirect", leader),
             ReplyStatus::Declined { leader: None } => tr!(for self, "result-no-leader"),
             ReplyStatus::Full => tr!(for self, "result-full"),
-            ReplyStatus::OUTCOME_UNKNOWN => tr!(for self, "result-unknown"),
+            ReplyStatus::NoLonger => tr!(for self, "result-unknown"),
             ReplyStatus::Answered { value: Some(value), .. } => tr!(for self, "result-value", value),
             ReplyStatus::Answered { value: None, .. } => tr!(for self, "result-no-value"),
             ReplyStatus::HandsOver { to } => tr!(for self, "result-transferring", to),

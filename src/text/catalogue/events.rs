@@ -74,7 +74,7 @@ impl Phrases {
         let (cause, effect) = (cause_note.map(describe), effect_note.map(describe));
         let citation = effect.as_ref().or(cause.as_ref()).map_or("", |sentence| sentence.reference);
         // The sentence about the client's request already says that the node accepted the request.
-        let is_acceptance = cause_note.is_some_and(|(_, note)| note.summary().theme == NoteCategory::WRITE_ACCEPTED);
+        let is_acceptance = cause_note.is_some_and(|(_, note)| note.summary().theme == NoteCategory::Taken);
         let cause = cause.filter(|_| !is_acceptance || client_notes.is_empty());
         let client_sentences = client_notes.iter().take(2).map(|&(id, note)| describe_client_note(self, id, note));
         let mut text = self.join([command_sentence].into_iter().chain(cause).chain(client_sentences).chain(effect));

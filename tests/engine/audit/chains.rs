@@ -329,7 +329,7 @@ impl Past {
         };
         let is_true = match link["code"].as_str().unwrap() {
             "sent" => {
-                let expected = (node(&args["to"]), Verdict::REQUEST, number(&args["entries"]));
+                let expected = (node(&args["to"]), Verdict::Asks, number(&args["entries"]));
                 let end = number(&args["prev_log_index"]) + expected.2;
                 // A message that waits for a sync is sent in a later state than the one that it describes.
                 let fits = |sim: &Sim| commit(sim, id()) == number(&args["leader_commit"]);
@@ -464,7 +464,7 @@ impl Past {
             }
             "other" if !args["candidate"].is_null() => {
                 let candidate = node(&args["candidate"]);
-                let is_vote_request = |traffic, verdict, _| (traffic, verdict) == (Traffic::Votes, Verdict::REQUEST);
+                let is_vote_request = |traffic, verdict, _| (traffic, verdict) == (Traffic::Votes, Verdict::Asks);
                 let is_refusal = |kind| matches!(kind, TraceEventKind::Note(note)
                     if note.ballot().is_some() && note.vote().is_none_or(|it| it == (candidate, false)));
                 link["messages"][0]["from"] == args["candidate"]

@@ -173,8 +173,7 @@ fn is_worth_asking(sim: &Sim, voter: u8, candidate: u8) -> bool {
 fn favourable_event(sim: &Sim, candidate: u8, order: Order) -> Option<EventName> {
     let helps = |from, to, traffic, verdict| {
         traffic == Traffic::Votes
-            && (verdict == Verdict::REQUEST && from == id(candidate)
-                || verdict == Verdict::Granted && to == id(candidate))
+            && (verdict == Verdict::Asks && from == id(candidate) || verdict == Verdict::Granted && to == id(candidate))
     };
     let first_term = if order == Order::CurrentOnly { term(sim, candidate) } else { 0 };
     let mut messages = sim.flights().filter(|(key, flight)| {
@@ -289,7 +288,7 @@ fn is_defeat_visible(sim: &Sim, candidate: u8) -> bool {
     let is_deciding = |voter: u8| {
         let has_message = sim.flights().any(|(key, flight)| {
             let summary = flight.message.summary();
-            let is_request = (key.from, key.to, summary.verdict) == (id(candidate), id(voter), Verdict::REQUEST);
+            let is_request = (key.from, key.to, summary.verdict) == (id(candidate), id(voter), Verdict::Asks);
             summary.traffic() == Traffic::Votes && is_request
         });
         has_message && rival_vote(sim, voter, candidate).is_none()

@@ -57,7 +57,7 @@ fn audit_division(session: &Session, inputs: &[HandledInput], report: &mut Repor
                 note.vote().is_none_or(|(peer, _)| input.source == InputSource::Message(peer))
             }
             // Only a Fetch, a read or a voter change is answered later, unless the response waits for a disk.
-            TraceEventKind::Sent { to, summary, .. } if summary.verdict != Verdict::REQUEST => {
+            TraceEventKind::Sent { to, summary, .. } if summary.verdict != Verdict::Asks => {
                 !matches!(summary.kind.rpc(), Some("AppendEntries" | "RequestVote" | "Vote" | "PreVote"))
                     || input.source == InputSource::Message(to)
                     || disk_notes_of(session.last_step())

@@ -61,10 +61,10 @@ fn expected(
     let peer = sim.replica(to)?.peers().and_then(|all| all.into_iter().find(|it| it.id == from));
     Some(match name {
         "term" | "epoch" => {
-            let is_current = (summary.verdict == Verdict::REQUEST).then_some(summary.epoch >= own.epoch);
+            let is_current = (summary.verdict == Verdict::Asks).then_some(summary.epoch >= own.epoch);
             (vec![summary.epoch.into()], vec![own.epoch.into()], is_current)
         }
-        "vote" if summary.verdict == Verdict::REQUEST => {
+        "vote" if summary.verdict == Verdict::Asks => {
             let is_new = summary.epoch > own.epoch;
             let shown = own
                 .voted
@@ -231,7 +231,7 @@ fn audit(
                 "a rejection has a failed rule",
                 !responds(Verdict::Refused)
                     || view.rows.is_empty()
-                    || message.summary().verdict != Verdict::REQUEST
+                    || message.summary().verdict != Verdict::Asks
                     || reaction.deciding_rule.as_ref().is_some_and(|it| it.passed == Some(false)),
             ),
             ("all changes are listed", lists_changes(&reaction.changes, [sim, delivered.sim()], to)),

@@ -247,7 +247,7 @@ fn message_facts(before: &Sim, after: &Sim) -> Vec<Fact> {
                 facts.push(Fact::Responded { node: event.replica.0 + 1, response });
             }
             TraceEventKind::Sent { to, summary, .. }
-                if summary.kind.rpc() == Some("InstallSnapshot") && summary.verdict == Verdict::REQUEST
+                if summary.kind.rpc() == Some("InstallSnapshot") && summary.verdict == Verdict::Asks
                     || summary.kind.rpc() == Some("FetchSnapshot") && summary.verdict == Verdict::Plain =>
             {
                 facts.push(Fact::SentSnapshot { node: event.replica.0 + 1, to: to.0 + 1 });

@@ -102,7 +102,7 @@ impl Claim<'_> {
         let node = id(self.node(0));
         let has_vote_coming = self.sim.flights().any(|(key, flight)| {
             let summary = flight.message.summary();
-            summary.traffic() == Traffic::Votes && key.to == node && summary.verdict != raftwerk::raft::Verdict::REQUEST
+            summary.traffic() == Traffic::Votes && key.to == node && summary.verdict != raftwerk::raft::Verdict::Asks
         });
         has_role(self.sim, self.node(0), role) && !has_vote_coming
     }

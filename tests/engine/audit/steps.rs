@@ -103,7 +103,7 @@ fn received(input: &HandledInput) -> Option<(Verdict, u32)> {
 /// A slow disk can hold the response back, so there may be none.
 fn may_have_answered(input: &HandledInput, peer: ReplicaId, verdict: Verdict) -> bool {
     let responses = input.after.last_step().iter().filter_map(|event| match event.what {
-        TraceEventKind::Sent { to, summary, .. } if to == peer && summary.verdict != Verdict::REQUEST => {
+        TraceEventKind::Sent { to, summary, .. } if to == peer && summary.verdict != Verdict::Asks => {
             Some(summary.verdict)
         }
         _ => None,

@@ -89,9 +89,9 @@ impl Election {
             let summary = flight.message.summary();
             summary.traffic() == Traffic::Votes
                 && match summary.verdict {
-                    Verdict::REQUEST => requests && key.from == self.candidate,
+                    Verdict::Asks => requests && key.from == self.candidate,
                     Verdict::Granted | Verdict::Refused => !requests && key.to == self.candidate,
-                    Verdict::ACKNOWLEDGED => false,
+                    Verdict::Plain => false,
                 }
         });
         let mut keys: Vec<_> = flights.map(|(key, _)| key).collect();

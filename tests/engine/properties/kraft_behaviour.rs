@@ -109,7 +109,7 @@ fn the_old_key_of_a_wiped_voter_gets_begin_quorum_epoch() {
     let sent = both(3, json!({}), |session| {
         session.reboot(3, true);
         session.run_ms(3_000);
-        let announces = |it: &&TraceEvent| matches!(it.what, TraceEventKind::Sent { to, summary, .. } if to == id(3) && summary.traffic() == Traffic::QUORUM_CONTROL);
+        let announces = |it: &&TraceEvent| matches!(it.what, TraceEventKind::Sent { to, summary, .. } if to == id(3) && summary.traffic() == Traffic::Leading);
         session.run_ms(10_000).iter().filter(announces).count()
     });
     assert_eq!(sent, [0, 10]);

@@ -203,9 +203,9 @@ impl<'a> Builder<'a> {
             self.journal.last_fact(step, &|_| true).is_some_and(|fact| fact.step == step && fact.input.is_some());
         // A node's message to itself gets a sentence that explains it, unless the step has something more important.
         let hop = hop.filter(|hop| hop.from != hop.to || is_routine && is_replication(hop.summary));
-        let event = hop.filter(|hop| hop.from == hop.to).map_or(Event::Other, |hop| Event::FetchedFromItself {
-            is_request: hop.summary.verdict == Verdict::REQUEST,
-        });
+        let event = hop
+            .filter(|hop| hop.from == hop.to)
+            .map_or(Event::Other, |hop| Event::FetchedFromItself { is_request: hop.summary.verdict == Verdict::Asks });
         let link = self.add_link(step, node, event, weight);
         if is_new {
             link.sent_hop = sent_hop;
@@ -250,7 +250,7 @@ impl<'a> Builder<'a> {
         if !self.has_origin(hop) {
             return;
         }
-        if (hop.summary.traffic(), hop.summary.verdict) == (Traffic::Votes, Verdict::REQUEST)
+        if (hop.summary.traffic(), hop.summary.verdict) == (Traffic::Votes, Verdict::Asks)
             && let Some(campaign) = self.campaign(Some(hop.from), hop.summary.epoch, hop.sent_step)
         {
             return self.add_campaign(campaign, DETAIL);

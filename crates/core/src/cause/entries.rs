@@ -137,7 +137,7 @@ impl<'a> Builder<'a> {
                 .as_ref()
                 .map_or_else(|| self.main_input(fact.step, None).events, |input| input.after.last_step().to_vec());
             send_events.retain(|event| matches!(event.what, TraceEventKind::Sent { .. }));
-            let has_rejected = fact.message.is_some_and(|hop| hop.summary.verdict == Verdict::REQUEST)
+            let has_rejected = fact.message.is_some_and(|hop| hop.summary.verdict == Verdict::Asks)
                 && matches!(send_events[..], [event] if is_rejection(event.what));
             Event::LearnedCommit { entry, has_rejected, against: contradicted_entry }
         };

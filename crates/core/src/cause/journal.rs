@@ -169,7 +169,7 @@ struct Recorder {
 }
 
 pub(super) fn is_replication(message: MessageSummary<AnyKind>) -> bool {
-    matches!(message.traffic(), Traffic::Entries | Traffic::HEARTBEATS)
+    matches!(message.traffic(), Traffic::Entries | Traffic::Quiet)
 }
 
 /// Whether a message refuses a vote or a pre-vote.
@@ -182,7 +182,7 @@ fn is_from(hop: &Hop, source: InputSource) -> bool {
 }
 
 fn is_resignation(hop: &Hop) -> bool {
-    (hop.summary.traffic(), hop.summary.verdict) == (Traffic::RESIGNATION, Verdict::REQUEST)
+    (hop.summary.traffic(), hop.summary.verdict) == (Traffic::Ending, Verdict::Asks)
 }
 
 /// The stable code of the reason for a change of role, in either protocol.

@@ -113,7 +113,7 @@ impl Period {
     /// Ignores all lost messages but the candidate's requests for votes and the responses to them.
     pub fn only_votes(mut self) -> Self {
         self.lost_messages.retain(|(_, Hop { from, summary, .. })| {
-            summary.traffic() == Traffic::Votes && (*from == self.leader) == (summary.verdict == Verdict::REQUEST)
+            summary.traffic() == Traffic::Votes && (*from == self.leader) == (summary.verdict == Verdict::Asks)
         });
         self
     }

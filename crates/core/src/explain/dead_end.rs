@@ -42,9 +42,9 @@ fn has_stray_entries(sim: &Sim) -> bool {
         // Entries travel in Raft's requests, but in KRaft's Fetch responses, where even an empty one can truncate a
         // log.
         let changes_log = if is_raft {
-            (summary.traffic(), summary.verdict) == (Traffic::Entries, Verdict::REQUEST)
+            (summary.traffic(), summary.verdict) == (Traffic::Entries, Verdict::Asks)
         } else {
-            matches!(summary.traffic(), Traffic::Entries | Traffic::HEARTBEATS) && summary.verdict != Verdict::REQUEST
+            matches!(summary.traffic(), Traffic::Entries | Traffic::Quiet) && summary.verdict != Verdict::Asks
         };
         changes_log
             && sim.status(key.from).is_none_or(|sender_status| {

@@ -152,7 +152,7 @@ pub fn explain(trace: &[TraceEvent], is_open: bool) -> Explanation {
                 NoteCategory::Vote
                 | NoteCategory::VoteRefused
                 | NoteCategory::Log
-                | NoteCategory::TRUNCATION
+                | NoteCategory::Cut
                 | NoteCategory::Refusal
                 | NoteCategory::Snapshot,
             ),
@@ -160,7 +160,7 @@ pub fn explain(trace: &[TraceEvent], is_open: bool) -> Explanation {
         (Some(_), _) => (role_note, None),
         // The node appended entries, and learned in the same step that more entries are committed.
         (None, Some(NoteCategory::Commit)) => {
-            let changes_log = |note: &_| matches!(category_of(note), NoteCategory::Log | NoteCategory::TRUNCATION);
+            let changes_log = |note: &_| matches!(category_of(note), NoteCategory::Log | NoteCategory::Cut);
             main_note_after(notes.iter().copied().rfind(changes_log))
         }
         // A commit can trigger a snapshot.
@@ -221,7 +221,7 @@ mod tests {
     fn a_vote_is_told_after_the_epoch_and_an_election_after_the_count() {
         let event = |kind| TraceEvent { at_us: 0, replica: ReplicaId(1), what: kind };
         let summary =
-            MessageSummary { kind: Either::KRaft(MessageKind::Vote), epoch: 1, verdict: Verdict::REQUEST, entries: 0 };
+            MessageSummary { kind: Either::KRaft(MessageKind::Vote), epoch: 1, verdict: Verdict::Asks, entries: 0 };
         let delivered = TraceEventKind::Delivered { from: ReplicaId(0), number: 1, summary, is_wasted: false };
         let became = |to, cause| {
             TraceEventKind::Note(Either::KRaft(Note::Became {

@@ -108,8 +108,8 @@ pub fn change(trace: &[TraceEvent], is_commit: bool) -> Option<Change> {
                     (None, NoteCategory::Vote | NoteCategory::VoteRefused) => {
                         note.vote().map(|(to, is_yes)| Change::Vote { by: id, to, is_yes })?
                     }
-                    (None, NoteCategory::Log | NoteCategory::WRITE_ACCEPTED) => Change::Log(id),
-                    (None, NoteCategory::TRUNCATION) => Change::Cut(id),
+                    (None, NoteCategory::Log | NoteCategory::Taken) => Change::Log(id),
+                    (None, NoteCategory::Cut) => Change::Cut(id),
                     (None, NoteCategory::Voters | NoteCategory::Snapshot) => Change::Noted { by: id, note },
                     (None, NoteCategory::Commit) if is_commit => Change::Committed { leader: id, end: note.commit()? },
                     (None, NoteCategory::Commit | NoteCategory::Role | NoteCategory::Refusal | NoteCategory::Other) => {

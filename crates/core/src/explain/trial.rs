@@ -120,7 +120,7 @@ impl<'a> TrialElection<'a> {
             let NetworkMessage::Peer(message) = &flight.message else { continue };
             let summary = message.summary();
             match (summary.traffic(), summary.verdict) {
-                (Traffic::Votes, Verdict::REQUEST) if key.from == self.candidate_id => {
+                (Traffic::Votes, Verdict::Asks) if key.from == self.candidate_id => {
                     self.deliver_request(key.to, message.clone());
                 }
                 (Traffic::Votes, Verdict::Granted | Verdict::Refused) if key.to == self.candidate_id => {

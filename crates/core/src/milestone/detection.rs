@@ -17,7 +17,7 @@ impl Observation {
     pub fn advance(&mut self, sim: &Sim, trace: &[TraceEvent]) -> Vec<Milestone> {
         let is_edit = is_edit(trace);
         // Only these can change a log without changing its ends.
-        let rewrites_log = is_edit || notes_of(trace).any(|note| note.summary().theme == NoteCategory::TRUNCATION);
+        let rewrites_log = is_edit || notes_of(trace).any(|note| note.summary().theme == NoteCategory::Cut);
         let after = Self::new(sim, (!rewrites_log).then_some(self));
         let event = Event { before: self, after: &after, sim, trace };
         let mut milestones = Vec::new();

@@ -22,7 +22,7 @@ fn winnable_campaign(status: Status, tally: Votes) -> Option<Campaign> {
 fn awaits_votes(sim: &Sim, candidate: ReplicaId) -> bool {
     let is_in_flight = sim.flights().any(|(key, flight)| {
         let summary = flight.message.summary();
-        let asker = if summary.verdict == Verdict::REQUEST { key.from } else { key.to };
+        let asker = if summary.verdict == Verdict::Asks { key.from } else { key.to };
         asker == candidate && summary.traffic() == Traffic::Votes
     });
     is_in_flight || sim.ids().any(|id| sim.has_unfinished_work(id))

@@ -118,9 +118,9 @@ impl<'a> Proofs<'a> {
             let summary = flight.message.summary();
             match summary.traffic() {
                 // In Raft, only the request carries entries.
-                Traffic::Entries => !self.is_classic_raft || summary.verdict == Verdict::REQUEST,
+                Traffic::Entries => !self.is_classic_raft || summary.verdict == Verdict::Asks,
                 // An empty Fetch response can truncate.
-                Traffic::HEARTBEATS => !self.is_classic_raft && summary.verdict != Verdict::REQUEST,
+                Traffic::Quiet => !self.is_classic_raft && summary.verdict != Verdict::Asks,
                 _ => false,
             }
         });
@@ -206,7 +206,7 @@ impl<'a> Proofs<'a> {
                 })
                 && delivers(sim, voter, candidate)
                 && (can_send_request && delivers(sim, candidate, voter)
-                    || is_candidate && self.is_vote_message_pending(candidate, voter, Verdict::REQUEST, term))
+                    || is_candidate && self.is_vote_message_pending(candidate, voter, Verdict::Asks, term))
         };
         tally.voters.all().iter().filter(|&voter| !has_granted(voter) && !can_still_grant(voter)).collect()
     }

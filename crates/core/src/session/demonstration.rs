@@ -36,7 +36,7 @@ struct Campaign {
 /// Whether a message is a vote request from `node` or a response to it, and its receiver is not paused.
 fn is_vote_message(sim: &Sim, node: ReplicaId, message: FlightName) -> bool {
     sim.flights().any(|(key, flight)| {
-        let candidate = if flight.message.summary().verdict == Verdict::REQUEST { key.from } else { key.to };
+        let candidate = if flight.message.summary().verdict == Verdict::Asks { key.from } else { key.to };
         (key.from, key.to, key.number, key.is_copy) == message
             && candidate == node
             && !sim.is_paused(key.to)

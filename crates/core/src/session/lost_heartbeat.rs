@@ -36,7 +36,7 @@ struct Loss {
 
 /// A leader repeats unacknowledged entries in place of a heartbeat.
 fn is_heartbeat(summary: MessageSummary<AnyKind>) -> bool {
-    matches!(summary.traffic(), Traffic::HEARTBEATS | Traffic::Entries)
+    matches!(summary.traffic(), Traffic::Quiet | Traffic::Entries)
 }
 
 impl Session {
@@ -82,7 +82,7 @@ impl Session {
                 (event.replica, to, summary, self.link_fault(position, (event.replica, to), outcome)?)
             }
             // A response to a node that has crashed since its request tells nobody anything.
-            TraceEventKind::Delivered { from, summary, is_wasted: true, .. } if summary.verdict == Verdict::REQUEST => {
+            TraceEventKind::Delivered { from, summary, is_wasted: true, .. } if summary.verdict == Verdict::Asks => {
                 let stop_position = self.recent_stop(position, event.replica)?;
                 (from, event.replica, summary, (stop_position, HeartbeatObstacle::ReceiverDown))
             }

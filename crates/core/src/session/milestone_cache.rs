@@ -2,8 +2,9 @@
 
 use crate::milestone::{Observation, Reached};
 use crate::sim::{Sim, TraceEvent};
+use std::cell::{RefCell, RefMut};
 use std::collections::BTreeMap;
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::rc::Rc;
 
 pub(super) const BLOCK_STEPS: u64 = 128;
 pub(super) const BLOCKS_MAX: usize = 64;
@@ -35,25 +36,18 @@ impl Block {
 }
 
 /// Blocks, by the position before their first step.
-pub(super) type Blocks = BTreeMap<u64, Arc<Block>>;
+pub(super) type Blocks = BTreeMap<u64, Rc<Block>>;
 
-/// The blocks of the current branch. Unlike a `RefCell`, a `Mutex` lets the released `Session` stay unwind-safe.
-#[derive(Debug, Default)]
-pub(super) struct MilestoneCache(Mutex<Blocks>);
-
-impl Clone for MilestoneCache {
-    /// The copy is independent, because its session may continue differently.
-    fn clone(&self) -> Self {
-        Self(Mutex::new(self.blocks().clone()))
-    }
-}
+/// The blocks of the current branch. A clone is independent, because its session may continue differently.
+#[derive(Clone, Debug, Default)]
+pub(super) struct MilestoneCache(RefCell<Blocks>);
 
 impl MilestoneCache {
-    pub fn blocks(&self) -> MutexGuard<'_, Blocks> {
-        self.0.lock().unwrap_or_else(PoisonError::into_inner)
+    pub fn blocks(&self) -> RefMut<'_, Blocks> {
+        self.0.borrow_mut()
     }
 
     pub fn truncate_after(&mut self, position: u64) {
-        self.0.get_mut().unwrap_or_else(PoisonError::into_inner).retain(|_, block| block.end_position <= position);
+        self.0.get_mut().retain(|_, block| block.end_position <= position);
     }
 }

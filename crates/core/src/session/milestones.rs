@@ -7,7 +7,7 @@ use super::Session;
 use super::milestone_cache::{BLOCK_STEPS, BLOCKS_MAX, Block, Blocks};
 use crate::milestone::{Milestone, Observation, Reached};
 use std::ops::RangeInclusive;
-use std::sync::Arc;
+use std::rc::Rc;
 
 impl Session {
     /// Examines the steps from the block that starts after `start` up to the position `end`.
@@ -16,7 +16,7 @@ impl Session {
             || blocks.get(&start.checked_sub(BLOCK_STEPS)?).filter(|block| block.end_position == start);
         let mut block = match full_predecessor() {
             Some(predecessor) if !blocks.contains_key(&start) => Some(predecessor.successor()),
-            _ => blocks.remove(&start).map(Arc::unwrap_or_clone),
+            _ => blocks.remove(&start).map(Rc::unwrap_or_clone),
         };
         let sim = self.sim();
         // A copy of a cluster has no trace until it takes a step.
@@ -31,14 +31,14 @@ impl Session {
                     let Some(block) = &mut block else { return block = Some(Block::starting_at(sim)) };
                     if block.end_position == start + BLOCK_STEPS {
                         let successor = block.successor();
-                        blocks.insert(start, Arc::new(std::mem::replace(block, successor)));
+                        blocks.insert(start, Rc::new(std::mem::replace(block, successor)));
                         start += BLOCK_STEPS;
                     }
                     block.examine(sim, sim.last_step());
                 });
             }
         }
-        blocks.extend(block.map(|block| (start, Arc::new(block))));
+        blocks.extend(block.map(|block| (start, Rc::new(block))));
     }
 
     /// The milestones of the completed steps that end at the positions from `first` to `last`, in order.

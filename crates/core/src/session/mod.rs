@@ -11,7 +11,7 @@
 //! | File | Content |
 //! | --- | --- |
 //! | `opening` | Replaying a stored run incrementally |
-//! | `preview` | Migrating a run of the preview release |
+//! | `before_1_0` | Migrating a run of the preview release |
 //! | `branches` | Editing the past, undo and redo, and switching branches |
 //! | `saved` | Branches as runs, for storage |
 //! | `driver` | Steering a run from code |
@@ -25,6 +25,7 @@
 //! | `lost_heartbeat` | The first heartbeat that a new fault stops |
 //! | `recent` | The traces of the steps around the current position |
 
+mod before_1_0;
 mod branch;
 mod branches;
 mod condition;
@@ -36,7 +37,6 @@ mod milestone_cache;
 mod milestones;
 mod moment;
 mod opening;
-mod preview;
 mod recent;
 mod reserve;
 mod saved;

@@ -9,7 +9,7 @@
 //!   best match is opened.
 //! - If it comes from the preview release, which preceded 1.0, it is [migrated](Migration) and replayed again.
 
-use super::preview::Migration;
+use super::before_1_0::Migration;
 use super::{Session, initial_history, sim_settings};
 use crate::scenario::{Code, InputError, Run};
 use crate::sim::{CommandError, History};

@@ -2,9 +2,10 @@
 
 use crate::raft::ReplicaId;
 use crate::sim::{Digests, NodeState};
+use std::cell::RefCell;
 use std::collections::BTreeMap;
 use std::ops::Range;
-use std::sync::{Arc, Mutex};
+use std::rc::Rc;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) struct TwinKey {
@@ -22,18 +23,16 @@ pub(crate) struct Twin {
     pub state: Option<NodeState>,
 }
 
-/// Unlike a `RefCell`, a `Mutex` lets the released `Session` stay unwind-safe.
+/// Clones share the cache.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Twins(Arc<Mutex<BTreeMap<TwinKey, Twin>>>);
+pub(crate) struct Twins(Rc<RefCell<BTreeMap<TwinKey, Twin>>>);
 
 impl Twins {
     pub fn get(&self, key: TwinKey) -> Option<Twin> {
-        self.0.lock().ok()?.get(&key).cloned()
+        self.0.borrow().get(&key).cloned()
     }
 
     pub fn put(&self, key: TwinKey, twin: Twin) {
-        if let Ok(mut twins) = self.0.lock() {
-            twins.insert(key, twin);
-        }
+        self.0.borrow_mut().insert(key, twin);
     }
 }

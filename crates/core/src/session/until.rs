@@ -62,28 +62,6 @@ impl Jump {
 }
 
 impl Session {
-    /// Whether a condition could still hold without further user actions. Only commits and faults are checked, because
-    /// they need a write or an injected fault. Any other condition returns true.
-    #[must_use]
-    pub fn can_come(&self, condition: Condition) -> bool {
-        let sim = self.sim();
-        if !self.scheduled().is_empty() || self.has_future() {
-            return true;
-        }
-        let has_uncommitted = || {
-            let commit_end = sim.ids().filter_map(|id| sim.status(id)?.committed).max().unwrap_or(0);
-            sim.ids().filter_map(|id| sim.log(id)).any(|log| log.end_offset() > commit_end)
-        };
-        match condition {
-            Condition::Next(Jump::Fault) => false,
-            Condition::Next(Jump::Commit) | Condition::Committed { .. } => {
-                // A leader that is yet to be elected may append an entry of its own.
-                self.has_busy_client() || has_uncommitted() || sim.leader().is_none()
-            }
-            _ => true,
-        }
-    }
-
     /// Runs at most `steps_max` steps, and stops when the condition holds. Events count only if they happen after
     /// `since_step`. The search also ends when a safety property is violated.
     pub fn search(&mut self, condition: Condition, since_step: u64, steps_max: u32) -> Search {

@@ -20,15 +20,12 @@
 
 mod default;
 mod mock;
-mod order;
 mod queue;
 mod tasks;
 mod time;
 
-pub use crate::compat::executor::*;
 pub use default::DefaultEventExecutor;
 pub use mock::{MockEventExecutor, advance, earliest};
-pub use order::in_order;
 pub use queue::{Handle, OrderedQueue};
 pub use tasks::{DequeuedTask, TaskQueue};
 pub use time::{MICROS_PER_MILLI, MockTime, NEVER};

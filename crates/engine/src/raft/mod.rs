@@ -59,7 +59,6 @@ mod timers;
 mod voters;
 mod writes;
 
-pub use crate::compat::raft::*;
 #[doc(hidden)]
 pub use any::Timing;
 pub use any::{AnyDisk, AnyReplica, Family, ProtocolSettings};

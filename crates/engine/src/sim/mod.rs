@@ -55,7 +55,6 @@ mod trace;
 mod work;
 
 pub use self::trace::{Mark, MarkKind, MessageInTask, TraceEvent, TraceEventKind, command_of, disk_notes_of, notes_of};
-pub use crate::compat::sim::*;
 pub use clients::{
     AppendedAt, CLIENTS_MAX, ClientNote, ClientOperation, ClientOptions, ClientRequest, ClientState, ClientTimer,
     NetworkMessage, Outcome, Reply, ReplyStatus, RequestMessage, Tally, WAITING_MAX, Writes, client_id, client_number,
@@ -70,7 +69,6 @@ pub use history::History;
 #[doc(hidden)]
 pub use inputs::{Input, InputSource, inputs_of};
 pub use invariants::{Property, Violation};
-pub use names::lost_name;
 pub use network::{DeliveryKey, Flight, SendOutcome};
 pub use random::{DRAWS_PER_MESSAGE, PPM, Stream, scale};
 pub use settings::{DiskSettings, Durations, Extensions, LinkConditions, SimSettings, SyncMode};

@@ -36,12 +36,6 @@ impl From<FlightName> for EventName {
     }
 }
 
-/// The name of a lost message, which has no delivery event: `lost 2>3 #17`.
-#[must_use]
-pub fn lost_name(from: ReplicaId, to: ReplicaId, number: u32) -> String {
-    format!("lost {}>{} #{number}", Endpoint(from), Endpoint(to))
-}
-
 /// Formats an endpoint of a link: a replica's number, or `c` and a client's number.
 struct Endpoint(ReplicaId);
 
@@ -100,6 +94,5 @@ mod tests {
         ] {
             assert_eq!(event.to_string(), name);
         }
-        assert_eq!(lost_name(three, client_id(0), 1), "lost 3>c1 #1");
     }
 }

@@ -86,7 +86,7 @@ fn answered_request(
             (candidate, if note.is_pre_vote() { Some("PreVote") } else { reply.kind.rpc() })
         }
         TraceEventKind::Delivered { from, summary, .. }
-            if summary.verdict == Verdict::REQUEST && !is_vote(&summary) && !is_vote(reply) =>
+            if summary.verdict == Verdict::Asks && !is_vote(&summary) && !is_vote(reply) =>
         {
             (from, summary.kind.rpc())
         }
@@ -104,7 +104,7 @@ impl MessageNamer {
         for (step, trace) in traces.take_while(|(_, trace)| trace.first().is_none_or(|event| event.at_us >= since_us)) {
             for (index, event) in trace.iter().enumerate() {
                 if let TraceEventKind::Sent { to, number, summary, .. } = event.what
-                    && summary.verdict != Verdict::REQUEST
+                    && summary.verdict != Verdict::Asks
                     && matches!(summary.kind.rpc(), Some("Vote" | "RequestVote" | "AppendEntries"))
                 {
                     let earlier_steps = session.traces().rev().skip_while(|&(earlier, _)| earlier >= step);
@@ -155,10 +155,10 @@ impl MessageNamer {
             name.clone()
         };
         let outcome = match summary.verdict {
-            Verdict::REQUEST => None,
+            Verdict::Asks => None,
             Verdict::Refused => Some(label!("rpc-rejected")),
             Verdict::Granted if summary.traffic() == Traffic::Votes => Some(label!("rpc-granted")),
-            Verdict::Granted | Verdict::ACKNOWLEDGED => Some(label!("rpc-success")),
+            Verdict::Granted | Verdict::Plain => Some(label!("rpc-success")),
         };
         Rpc { name, title, outcome }
     }
@@ -211,7 +211,7 @@ impl MessageNamer {
                     let result = value.map_or_else(|| label!("rpc-no-value"), |value| language().write(key, value));
                     rpc.outcome = Some(format!("✓ {result}"));
                 }
-                ReplyStatus::OUTCOME_UNKNOWN => rpc.outcome = Some(label!("rpc-unknown")),
+                ReplyStatus::NoLonger => rpc.outcome = Some(label!("rpc-unknown")),
                 _ => {}
             },
         }

@@ -98,7 +98,7 @@ fn visible_decision(before: &Sim, after: &Sim) -> Option<&'static str> {
         kind => matches!(kind, TraceEventKind::Command(Command::Edit { .. })),
     });
     let responds = after.last_step().iter().any(|event| {
-        matches!(event.what, TraceEventKind::Sent { summary, .. } if summary.traffic() == Traffic::Votes && summary.verdict != Verdict::REQUEST)
+        matches!(event.what, TraceEventKind::Sent { summary, .. } if summary.traffic() == Traffic::Votes && summary.verdict != Verdict::Asks)
     });
     let change = after.ids().find_map(|id| {
         let [was, is] = [before.replica(id)?, after.replica(id)?].map(Replica::status);
@@ -168,7 +168,7 @@ fn audit_run(mut run: Run, report: &mut Report) {
                 before.flights().find(|(key, _)| (key.from, key.to, key.number) == (from, event.replica, number))?;
             Some(Received { from, to: event.replica, summary, fields: arguments(&flight.message, from) })
         }));
-        let requests = received[earlier..].iter().filter(|message| message.summary.verdict == Verdict::REQUEST);
+        let requests = received[earlier..].iter().filter(|message| message.summary.verdict == Verdict::Asks);
         let of_leaders =
             requests.filter(|request| matches!(request.summary.kind.rpc(), Some("AppendEntries" | "InstallSnapshot")));
         has_heard_leader.extend(of_leaders.map(|request| request.to));

@@ -7,7 +7,7 @@ use raftwerk::sim::{Sim, TraceEvent, TraceEventKind, notes_of};
 
 fn is_asked(event: &Event<'_>, is_pre_vote: bool) -> bool {
     event.got(|request| {
-        request.summary.verdict == Verdict::REQUEST && (request.summary.kind.rpc() == Some("PreVote")) == is_pre_vote
+        request.summary.verdict == Verdict::Asks && (request.summary.kind.rpc() == Some("PreVote")) == is_pre_vote
     })
 }
 

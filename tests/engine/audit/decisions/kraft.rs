@@ -21,7 +21,7 @@ pub(super) const KRAFT: &[(&str, Check)] = &[
     ("{nodes} sent this Fetch {*}", |it| it.is_from(0)),
     ("{nodes}’s exchange with {nodes} fails {*}", |it| it.is_from(1) || it.sends(1, Verdict::Refused)),
     ("{nodes}’s (?:request to|retry backoff for) {nodes} (?:timed out and can be retried|has expired).", |it| {
-        (it.source == InputSource::Timer || it.sends(1, Verdict::REQUEST)) && it.node != it.other(1)
+        (it.source == InputSource::Timer || it.sends(1, Verdict::Asks)) && it.node != it.other(1)
     }),
     ("{nodes} learns that {nodes} is the leader of term {n} and starts fetching from it.", |it| {
         it.follows(1) && it.in_term(2) || it.is().role == RoleKind::Candidate

@@ -384,7 +384,7 @@ const REPLICATION: &[(&str, Check)] = &[
     }),
     (
         "{nodes} rejected an AppendEntries request, so {nodes} lowers that follower’s nextIndex to {n} and retries.",
-        |it| it.sends(0, Verdict::REQUEST) && it.peer(0, |peer| peer.next == Some(it.n(2) - 1)),
+        |it| it.sends(0, Verdict::Asks) && it.peer(0, |peer| peer.next == Some(it.n(2) - 1)),
     ),
     (
         "{nodes} reports that it lacks entries it previously acknowledged, but {nodes} keeps matchIndex at {n}. {*}",
@@ -432,7 +432,7 @@ const EXTENSIONS: &[(&str, Check)] = &[
         it.has_snapshot(1) && log(it.after, it.node).start().end_offset >= it.n(2)
     }),
     ("{nodes} has discarded the entries that {nodes} needs, so it sends its snapshot ending at index {n} {*}", |it| {
-        it.sends(1, Verdict::REQUEST) && it.has_snapshot(2)
+        it.sends(1, Verdict::Asks) && it.has_snapshot(2)
     }),
     ("{nodes} has received {n} of {n} chunks of the snapshot ending at index {n}.", |it| it.n(1) < it.n(2)),
     ("{nodes} already has all entries up to index {n}, so it keeps its log.", |it| {
@@ -477,7 +477,7 @@ const EXTENSIONS: &[(&str, Check)] = &[
         it.is().role != RoleKind::Leader && it.follows(1)
     }),
     ("{nodes} may be behind, so it requests a read index from {nodes} {*}", |it| {
-        it.follows(1) && it.sends(1, Verdict::REQUEST)
+        it.follows(1) && it.sends(1, Verdict::Asks)
     }),
     ("{nodes} delays the read until an entry from its current term is committed.", |it| {
         !it.has("own_entry_for_reads") && it.term_at(it.is().committed.unwrap_or(0)) != Some(it.is().epoch.into())

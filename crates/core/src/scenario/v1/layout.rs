@@ -7,9 +7,9 @@
 //! The layout is frozen, and so are the `wire` types that it embeds: `Links`, `RaftClient`, `Start`, `Command` and
 //! `Flight`.
 
+use super::before_1_0::upgrade_link;
 use super::bounds::at_most;
 use super::convert::is_supported_version;
-use super::preview::upgrade_link;
 use super::wire::{self, Big};
 use miniz_oxide::deflate::compress_to_vec;
 use miniz_oxide::inflate::decompress_to_vec_with_limit;

@@ -7,21 +7,22 @@
 //! | `layout` | The binary layout of a link |
 //! | `bundle` | Links that hold a walkthrough or a state table |
 //! | `convert` | Conversions to and from the simulation's types |
-//! | `preview` | Links and files of the preview release, which preceded 1.0 |
+//! | `before_1_0` | Links and files of the preview release, which preceded 1.0 |
 //! | `bounds` | Limits on the length of lists |
 //!
 //! `docs/maintaining/development.md` says how to add a setting or an action. Any other change needs a new format, in a
 //! module beside this one.
 
+mod before_1_0;
 mod bounds;
 mod bundle;
 mod convert;
 mod layout;
-mod preview;
 #[cfg(test)]
 mod schema;
 mod wire;
 
+pub(super) use before_1_0::upgrade_file;
 pub(crate) use bundle::DocumentKind;
 pub(super) use bundle::{Bundle, first_run};
 #[doc(hidden)]
@@ -29,5 +30,4 @@ pub use convert::disk_out;
 pub use convert::display_number;
 pub(super) use convert::{command_in, command_out, run_in, run_out};
 pub(super) use layout::{PayloadError, UNPACKED_MAX, pack, unpack};
-pub(super) use preview::upgrade_file;
 pub use wire::*;

@@ -81,11 +81,11 @@ impl MessageSummary<MessageKind> {
             | MessageKind::Vote
             | MessageKind::TimeoutNow
             | MessageKind::Transfer => Traffic::Votes,
-            MessageKind::Appended if self.entries == 0 && self.verdict == Verdict::ACKNOWLEDGED => Traffic::HEARTBEATS,
+            MessageKind::Appended if self.entries == 0 && self.verdict == Verdict::Plain => Traffic::Quiet,
             MessageKind::AppendEntries | MessageKind::Appended | MessageKind::InstallSnapshot | MessageKind::Stored => {
                 Traffic::Entries
             }
-            MessageKind::Heartbeat => Traffic::HEARTBEATS,
+            MessageKind::Heartbeat => Traffic::Quiet,
             MessageKind::Client | MessageKind::ReadIndex | MessageKind::ReadIndexAnswer => Traffic::Clients,
         }
     }
@@ -208,23 +208,23 @@ impl ClassicMessage {
         let summary = |kind, epoch: u32, verdict| MessageSummary { kind, epoch, verdict, entries: 0 };
         match self {
             Self::RequestVote(request) => match request.phase {
-                Phase::PreVote => summary(MessageKind::PreVote, request.term, Verdict::REQUEST),
-                Phase::Vote => summary(MessageKind::RequestVote, request.term, Verdict::REQUEST),
+                Phase::PreVote => summary(MessageKind::PreVote, request.term, Verdict::Asks),
+                Phase::Vote => summary(MessageKind::RequestVote, request.term, Verdict::Asks),
             },
             Self::RequestVoteResponse(response) => {
                 let verdict = if response.vote_granted { Verdict::Granted } else { Verdict::Refused };
                 summary(MessageKind::Vote, response.term, verdict)
             }
             Self::AppendEntries(AppendEntries { term, entries: None, .. }) => {
-                summary(MessageKind::Heartbeat, *term, Verdict::REQUEST)
+                summary(MessageKind::Heartbeat, *term, Verdict::Asks)
             }
             Self::AppendEntries(request) => {
                 let entries = u8::try_from(request.entries().len()).unwrap_or(u8::MAX);
-                MessageSummary { entries, ..summary(MessageKind::AppendEntries, request.term, Verdict::REQUEST) }
+                MessageSummary { entries, ..summary(MessageKind::AppendEntries, request.term, Verdict::Asks) }
             }
             Self::AppendEntriesResponse(response) => {
                 let verdict = match response.outcome {
-                    AppendOutcome::Matches { .. } => Verdict::ACKNOWLEDGED,
+                    AppendOutcome::Matches { .. } => Verdict::Plain,
                     AppendOutcome::Refused { .. } | AppendOutcome::Stale => Verdict::Refused,
                 };
                 MessageSummary {
@@ -232,13 +232,11 @@ impl ClassicMessage {
                     ..summary(MessageKind::Appended, response.term, verdict)
                 }
             }
-            Self::InstallSnapshot(request) => summary(MessageKind::InstallSnapshot, request.term, Verdict::REQUEST),
-            Self::InstallSnapshotResponse(response) => {
-                summary(MessageKind::Stored, response.term, Verdict::ACKNOWLEDGED)
-            }
-            Self::TimeoutNow { term } => summary(MessageKind::TimeoutNow, *term, Verdict::REQUEST),
-            Self::Transfer { .. } => summary(MessageKind::Transfer, 0, Verdict::REQUEST),
-            Self::ReadIndex { .. } => summary(MessageKind::ReadIndex, 0, Verdict::REQUEST),
+            Self::InstallSnapshot(request) => summary(MessageKind::InstallSnapshot, request.term, Verdict::Asks),
+            Self::InstallSnapshotResponse(response) => summary(MessageKind::Stored, response.term, Verdict::Plain),
+            Self::TimeoutNow { term } => summary(MessageKind::TimeoutNow, *term, Verdict::Asks),
+            Self::Transfer { .. } => summary(MessageKind::Transfer, 0, Verdict::Asks),
+            Self::ReadIndex { .. } => summary(MessageKind::ReadIndex, 0, Verdict::Asks),
             Self::ReadIndexResponse { index, .. } => {
                 let verdict = if index.is_some() { Verdict::Granted } else { Verdict::Refused };
                 summary(MessageKind::ReadIndexAnswer, 0, verdict)

@@ -67,7 +67,6 @@ mod transfer;
 mod variant;
 mod waiting;
 
-pub use crate::compat::classic::*;
 pub use arguments::{
     AppendEntries, AppendEntriesResponse, AppendOutcome, InstallSnapshot, InstallSnapshotResponse, Phase, RequestVote,
     RequestVoteResponse,

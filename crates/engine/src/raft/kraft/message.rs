@@ -345,7 +345,7 @@ impl ResponseHeader {
     }
 
     const fn verdict(self) -> Verdict {
-        if matches!(self.error, ErrorCode::None) { Verdict::ACKNOWLEDGED } else { Verdict::Refused }
+        if matches!(self.error, ErrorCode::None) { Verdict::Plain } else { Verdict::Refused }
     }
 }
 
@@ -355,15 +355,15 @@ impl MessageSummary<MessageKind> {
     pub const fn traffic(&self) -> Traffic {
         match self.kind {
             MessageKind::PreVote | MessageKind::Vote | MessageKind::VoteAnswer => Traffic::Votes,
-            MessageKind::BeginQuorumEpoch | MessageKind::BeginQuorumEpochAnswer => Traffic::QUORUM_CONTROL,
-            MessageKind::EndQuorumEpoch | MessageKind::EndQuorumEpochAnswer => Traffic::RESIGNATION,
+            MessageKind::BeginQuorumEpoch | MessageKind::BeginQuorumEpochAnswer => Traffic::Leading,
+            MessageKind::EndQuorumEpoch | MessageKind::EndQuorumEpochAnswer => Traffic::Ending,
             MessageKind::FetchAnswer if self.entries > 0 => Traffic::Entries,
             MessageKind::FetchSnapshot | MessageKind::FetchSnapshotAnswer => Traffic::Entries,
             MessageKind::ChangeVoters(_)
             | MessageKind::ChangeVotersAnswer(_)
             | MessageKind::ApiVersions
-            | MessageKind::ApiVersionsAnswer => Traffic::QUORUM_CONTROL,
-            MessageKind::Fetch | MessageKind::FetchAnswer => Traffic::HEARTBEATS,
+            | MessageKind::ApiVersionsAnswer => Traffic::Leading,
+            MessageKind::Fetch | MessageKind::FetchAnswer => Traffic::Quiet,
             MessageKind::Client => Traffic::Clients,
         }
     }
@@ -524,23 +524,23 @@ impl KRaftMessage {
         let summary =
             |kind, epoch, verdict| MessageSummary { kind, epoch: displayed_epoch(epoch), verdict, entries: 0 };
         match &self.body {
-            Body::VoteRequest { epoch, pre_vote: true, .. } => summary(MessageKind::PreVote, *epoch, Verdict::REQUEST),
-            Body::VoteRequest { epoch, .. } => summary(MessageKind::Vote, *epoch, Verdict::REQUEST),
+            Body::VoteRequest { epoch, pre_vote: true, .. } => summary(MessageKind::PreVote, *epoch, Verdict::Asks),
+            Body::VoteRequest { epoch, .. } => summary(MessageKind::Vote, *epoch, Verdict::Asks),
             Body::VoteResponse { answer: header, granted } => {
                 let verdict = if *granted { Verdict::Granted } else { Verdict::Refused };
                 summary(MessageKind::VoteAnswer, header.epoch, verdict)
             }
             Body::BeginQuorumEpochRequest { epoch, .. } => {
-                summary(MessageKind::BeginQuorumEpoch, *epoch, Verdict::REQUEST)
+                summary(MessageKind::BeginQuorumEpoch, *epoch, Verdict::Asks)
             }
             Body::BeginQuorumEpochResponse { answer: header } => {
                 summary(MessageKind::BeginQuorumEpochAnswer, header.epoch, header.verdict())
             }
-            Body::EndQuorumEpochRequest { epoch, .. } => summary(MessageKind::EndQuorumEpoch, *epoch, Verdict::REQUEST),
+            Body::EndQuorumEpochRequest { epoch, .. } => summary(MessageKind::EndQuorumEpoch, *epoch, Verdict::Asks),
             Body::EndQuorumEpochResponse { answer: header } => {
                 summary(MessageKind::EndQuorumEpochAnswer, header.epoch, header.verdict())
             }
-            Body::FetchRequest { epoch, .. } => summary(MessageKind::Fetch, *epoch, Verdict::REQUEST),
+            Body::FetchRequest { epoch, .. } => summary(MessageKind::Fetch, *epoch, Verdict::Asks),
             Body::FetchResponse { answer: header, outcome, .. } => {
                 let entries = match outcome {
                     FetchOutcome::Records(Some(records)) => u8::try_from(records.entries().len()).unwrap_or(u8::MAX),
@@ -552,20 +552,20 @@ impl KRaftMessage {
                 };
                 MessageSummary { entries, ..summary(MessageKind::FetchAnswer, header.epoch, verdict) }
             }
-            Body::FetchSnapshotRequest { epoch, .. } => summary(MessageKind::FetchSnapshot, *epoch, Verdict::REQUEST),
+            Body::FetchSnapshotRequest { epoch, .. } => summary(MessageKind::FetchSnapshot, *epoch, Verdict::Asks),
             Body::FetchSnapshotResponse { answer: header, .. } => {
                 summary(MessageKind::FetchSnapshotAnswer, header.epoch, header.verdict())
             }
             Body::ChangeRequest(change) => {
                 let epoch = if let Change::Update { epoch, .. } = change { *epoch } else { 0 };
-                summary(MessageKind::ChangeVoters(change.kind()), epoch, Verdict::REQUEST)
+                summary(MessageKind::ChangeVoters(change.kind()), epoch, Verdict::Asks)
             }
             Body::ChangeResponse { kind, answer: header } => {
                 let verdict = if header.error == ErrorCode::None { Verdict::Granted } else { Verdict::Refused };
                 summary(MessageKind::ChangeVotersAnswer(*kind), header.epoch, verdict)
             }
-            Body::ApiVersionsRequest => summary(MessageKind::ApiVersions, 0, Verdict::REQUEST),
-            Body::ApiVersionsResponse { .. } => summary(MessageKind::ApiVersionsAnswer, 0, Verdict::ACKNOWLEDGED),
+            Body::ApiVersionsRequest => summary(MessageKind::ApiVersions, 0, Verdict::Asks),
+            Body::ApiVersionsResponse { .. } => summary(MessageKind::ApiVersionsAnswer, 0, Verdict::Plain),
         }
     }
 }

@@ -88,7 +88,6 @@ mod update_voter;
 mod vote;
 mod voter_set;
 
-pub use crate::compat::kraft::*;
 pub use message::{
     Address, Body, Change, ChangeKind, ClusterId, ErrorCode, FetchOutcome, KRaftMessage, MessageKind, ResponseHeader,
     Successors,

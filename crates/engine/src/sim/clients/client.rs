@@ -385,7 +385,7 @@ impl ClientState {
             }
             // The latest attempt failed. Follow a redirect at once, and otherwise back off before the retry.
             status => {
-                request.is_doubtful |= status == ReplyStatus::OUTCOME_UNKNOWN;
+                request.is_doubtful |= status == ReplyStatus::NoLonger;
                 let is_last_attempt = request.attempts >= self.options.attempts;
                 let leader = match status {
                     ReplyStatus::Declined { leader } => leader.filter(|leader| *leader != from && leader.0 < replicas),

@@ -116,7 +116,7 @@ impl Reply {
                 out.u8(leader.map_or(u8::MAX, |id| id.0));
             }
             ReplyStatus::Full => out.u8(2),
-            ReplyStatus::OUTCOME_UNKNOWN => out.u8(3),
+            ReplyStatus::NoLonger => out.u8(3),
             ReplyStatus::Answered { offset, value } => {
                 out.u8(4);
                 out.u64(offset);
@@ -138,7 +138,7 @@ impl NetworkMessage {
     pub fn summary(&self) -> MessageSummary<AnyKind> {
         match self {
             Self::Peer(message) => message.summary(),
-            Self::Ask(_) => MessageSummary { kind: AnyKind::CLIENT, epoch: 0, verdict: Verdict::REQUEST, entries: 1 },
+            Self::Ask(_) => MessageSummary { kind: AnyKind::CLIENT, epoch: 0, verdict: Verdict::Asks, entries: 1 },
             Self::Reply(reply) => {
                 let is_success = matches!(reply.says, ReplyStatus::Committed { .. } | ReplyStatus::Answered { .. });
                 let verdict = if is_success { Verdict::Granted } else { Verdict::Refused };

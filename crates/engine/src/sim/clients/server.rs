@@ -126,7 +126,7 @@ impl PendingRequests {
             } else if is_still_leader {
                 return true;
             } else {
-                ReplyStatus::OUTCOME_UNKNOWN
+                ReplyStatus::NoLonger
             };
             responses.push((request.attempt_id, reply_status));
             false

@@ -140,7 +140,7 @@ impl Sim {
             ClientResponse::Done { offset, value } => ReplyStatus::Answered { offset, value },
             ClientResponse::NotLeader { leader } => ReplyStatus::Declined { leader },
             ClientResponse::Transferring { to } => ReplyStatus::HandsOver { to },
-            ClientResponse::Unknown => ReplyStatus::OUTCOME_UNKNOWN,
+            ClientResponse::Unknown => ReplyStatus::NoLonger,
             ClientResponse::Expired => ReplyStatus::Expired,
         };
         let RequestAttempt { client, number, attempt } = attempt_id;

@@ -185,20 +185,11 @@ pub struct Sim {
 }
 
 impl Sim {
-    /// A new cluster in which every replica has started and polled its state once.
+    /// A new cluster in which every replica has started and polled its state once. `extensions` has the settings
+    /// for disks, and for nodes that are added later.
     ///
     /// # Panics
     /// If the number of replicas is not 1 to 25. Callers validate external settings first.
-    #[must_use]
-    #[deprecated(since = "1.6.0", note = "use `with_extensions`")]
-    pub fn new(settings: SimSettings) -> Self {
-        Self::with_extensions(settings, Extensions::default())
-    }
-
-    /// Like [`new`](Self::new), with additional settings for disks and for nodes that are added later.
-    ///
-    /// # Panics
-    /// If the number of replicas is not 1 to 25.
     #[must_use]
     pub fn with_extensions(settings: SimSettings, extensions: Extensions) -> Self {
         Self::start(settings, extensions, false)

@@ -30,7 +30,7 @@ impl EventFilter {
         };
         let is_vote_response = |trigger: &Trigger| {
             matches!(trigger, Trigger::Delivery { summary, .. }
-                if summary.traffic() == Traffic::Votes && summary.verdict != Verdict::REQUEST)
+                if summary.traffic() == Traffic::Votes && summary.verdict != Verdict::Asks)
         };
         // `self.kind` is the selected option of the filter: 0 all events, 1 role changes, 2 votes, 3 rejections, 4
         // commits, 5 logs, 6 faults and commands, 7 clients.
@@ -42,7 +42,7 @@ impl EventFilter {
             }
             3 => has_note(&[NoteCategory::VoteRefused, NoteCategory::Refusal]),
             4 => has_note(&[NoteCategory::Commit]),
-            5 => has_note(&[NoteCategory::Log, NoteCategory::TRUNCATION, NoteCategory::WRITE_ACCEPTED]),
+            5 => has_note(&[NoteCategory::Log, NoteCategory::Cut, NoteCategory::Taken]),
             6 => {
                 matches!(explanation.trigger, Trigger::Command(_))
                     || event_kinds().any(|kind| matches!(kind, TraceEventKind::Failed(..) | TraceEventKind::Ended(_)))

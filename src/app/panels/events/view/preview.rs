@@ -108,7 +108,7 @@ impl NodeChange<'_> {
             Some(RoleKind::Candidate) => {
                 tr!("preview-candidate", term = phrases.term(new_status.epoch))
             }
-            _ if self.notes().any(|note| note.summary().theme == NoteCategory::TRUNCATION) => {
+            _ if self.notes().any(|note| note.summary().theme == NoteCategory::Cut) => {
                 tr!(for phrases, "preview-truncates", entries_word = phrases.terminology().entries)
             }
             // Only a changed rule lets a node delete entries that do not conflict.

@@ -24,7 +24,7 @@ pub fn time_between(start_us: u64, end_us: u64) -> String {
 pub fn message_name(namer: &MessageNamer, id: MessageId, summary: &MessageSummary<AnyKind>) -> String {
     let rpc = namer.name_summary(id, summary).name;
     match (summary.kind.rpc(), summary.verdict) {
-        (Some(_), Verdict::REQUEST) => label!("executor-request", rpc = rpc),
+        (Some(_), Verdict::Asks) => label!("executor-request", rpc = rpc),
         (Some(_), _) => label!("executor-response", rpc = rpc),
         (None, _) => rpc,
     }
@@ -55,7 +55,7 @@ fn describe_note(session: &Session, task: &PastTask<'_>, note: AnyNote) -> Optio
         NoteCategory::Vote if note.is_pre_vote() => "executor-did-pre-vote",
         NoteCategory::Vote => "executor-did-vote",
         NoteCategory::VoteRefused => "executor-did-refuse",
-        NoteCategory::TRUNCATION => "executor-did-truncate",
+        NoteCategory::Cut => "executor-did-truncate",
         _ => return None,
     }))
 }
@@ -69,9 +69,9 @@ fn describe_sends(session: &Session, namer: &MessageNamer, task: &PastTask<'_>) 
     });
     let count = sends.clone().count();
     let (to, rpc, verdict) = sends.clone().next()?;
-    let is_one_rpc = sends.all(|(_, name, verdict)| name == rpc && verdict == Verdict::REQUEST);
+    let is_one_rpc = sends.all(|(_, name, verdict)| name == rpc && verdict == Verdict::Asks);
     let label_id = match (count, verdict) {
-        (1, Verdict::REQUEST) => "executor-did-send",
+        (1, Verdict::Asks) => "executor-did-send",
         (1, Verdict::Refused) => "executor-did-reject",
         (1, _) => "executor-did-respond",
         _ if is_one_rpc => "executor-did-broadcast",

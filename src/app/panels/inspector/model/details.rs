@@ -233,7 +233,7 @@ fn log_actions(session: &Session, id: ReplicaId) -> Vec<Button> {
 fn last_vote(session: &Session, id: ReplicaId) -> Option<FlightName> {
     let responses = session.sent().filter_map(|event| match event.what {
         TraceEventKind::Sent { to, number, summary, .. }
-            if event.replica == id && summary.traffic() == Traffic::Votes && summary.verdict != Verdict::REQUEST =>
+            if event.replica == id && summary.traffic() == Traffic::Votes && summary.verdict != Verdict::Asks =>
         {
             Some((id, to, number, false))
         }

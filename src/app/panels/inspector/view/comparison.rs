@@ -281,7 +281,7 @@ impl Arrival<'_> {
                 row(Topic::LastEntry, name, self.message_entry_text(end_offset), receiver_value)
             }
             ("prevLogIndex" | "fetchOffset", _) => consistency_row("inspector-previous-entry"),
-            ("lastIncludedIndex", _) if self.summary.verdict == Verdict::REQUEST => {
+            ("lastIncludedIndex", _) if self.summary.verdict == Verdict::Asks => {
                 consistency_row("inspector-snapshot-entry")
             }
             ("divergingEpoch", Value::EpochEnd(leader_end)) => {
@@ -350,8 +350,7 @@ pub fn comparisons(
     message.fields(from, &mut |name, value| arrival.fields.push((name, value)));
     let mut rows: Vec<_> = arrival.fields.iter().filter_map(|(name, value)| arrival.main_row(name, value)).collect();
     rows.extend(arrival.fields.iter().filter_map(|(name, value)| arrival.extra_row(name, value)));
-    if arrival.summary.verdict == Verdict::REQUEST && matches!(arrival.summary.kind.rpc(), Some("RequestVote" | "Vote"))
-    {
+    if arrival.summary.verdict == Verdict::Asks && matches!(arrival.summary.kind.rpc(), Some("RequestVote" | "Vote")) {
         rows.push(arrival.vote_row());
     }
     rows.sort_by_key(|row| row.topic as u8);

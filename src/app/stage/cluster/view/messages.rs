@@ -104,13 +104,11 @@ impl Flight {
 }
 
 fn message_style(summary: &MessageSummary<AnyKind>) -> MessageStyle {
-    let is_heartbeat_traffic = summary.traffic() == Traffic::HEARTBEATS;
+    let is_heartbeat_traffic = summary.traffic() == Traffic::Quiet;
     match summary.verdict {
-        Verdict::REQUEST if is_heartbeat_traffic && summary.kind.rpc() == Some("AppendEntries") => {
-            MessageStyle::Heartbeat
-        }
-        Verdict::REQUEST => MessageStyle::Request,
-        Verdict::ACKNOWLEDGED if is_heartbeat_traffic => MessageStyle::HeartbeatResponse,
+        Verdict::Asks if is_heartbeat_traffic && summary.kind.rpc() == Some("AppendEntries") => MessageStyle::Heartbeat,
+        Verdict::Asks => MessageStyle::Request,
+        Verdict::Plain if is_heartbeat_traffic => MessageStyle::HeartbeatResponse,
         _ => MessageStyle::Response,
     }
 }
@@ -138,7 +136,7 @@ pub(crate) fn basic_flight(
         is_altered: false,
         label: String::new(),
         held: None,
-        is_routine: summary.traffic() == Traffic::HEARTBEATS,
+        is_routine: summary.traffic() == Traffic::Quiet,
         kind: kind(summary),
     }
 }

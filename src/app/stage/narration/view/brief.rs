@@ -230,10 +230,8 @@ fn specific_brief(session: &Session, change: Change, input: &Input, context: &Ch
             tr!(for phrases, "brief-committed-entry", entry = entry)
         }
         // Records that wait for their batch, and the chunks of a snapshot, do not change the log yet.
-        Change::Log(id) if !notes.clone().any(|note| note.is_append()) => phrases.note(
-            id,
-            &notes.find(|note| matches!(note.summary().theme, NoteCategory::Log | NoteCategory::WRITE_ACCEPTED))?,
-        ),
+        Change::Log(id) if !notes.clone().any(|note| note.is_append()) => phrases
+            .note(id, &notes.find(|note| matches!(note.summary().theme, NoteCategory::Log | NoteCategory::Taken))?),
         Change::Log(id) if context.write.is_none() && !context.has_new_voters => {
             let log = session.sim().log(id)?;
             let payload = log.get(log.end_offset().checked_sub(1)?)?.payload;

@@ -39,7 +39,7 @@ fn looks_open(sim: &Sim, candidate: ReplicaId) -> bool {
         let vote =
             sim.status(voter).filter(|status| is_real_vote && status.epoch == term).and_then(|status| status.voted);
         vote.is_none_or(|voted| voted == candidate)
-            && (is_in_flight(candidate, voter, Verdict::REQUEST)
+            && (is_in_flight(candidate, voter, Verdict::Asks)
                 || is_in_flight(voter, candidate, Verdict::Granted)
                 || [candidate, voter].into_iter().any(|node| sim.has_unfinished_work(node)))
     };

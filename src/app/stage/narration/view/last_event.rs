@@ -16,7 +16,7 @@ fn vote_decision(session: &Session) -> Option<(u64, Sentence)> {
     })?;
     let is_reply = |event: &TraceEvent| {
         matches!(event.what, TraceEventKind::Sent { to, number, summary, .. }
-            if (event.replica, to, number) == reply_id && summary.verdict != crate::raft::Verdict::REQUEST)
+            if (event.replica, to, number) == reply_id && summary.verdict != crate::raft::Verdict::Asks)
     };
     let (step, request) = session
         .traces()

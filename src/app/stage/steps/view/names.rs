@@ -157,16 +157,16 @@ fn trigger_name(session: &Session, namer: &MessageNamer, event: &TraceEvent) -> 
             return Some(tr!("step-own-fetch", node = node_name));
         }
         TraceEventKind::Delivered { from, summary, .. }
-            if summary.traffic() == Traffic::Votes && summary.verdict != Verdict::REQUEST =>
+            if summary.traffic() == Traffic::Votes && summary.verdict != Verdict::Asks =>
         {
             return Some(sentence(("step-reply", event.replica, from)));
         }
         TraceEventKind::Delivered { from, number, summary, .. } => {
             let rpc_name = summary.kind.rpc().map(|_| namer.name_summary((from, event.replica, number), &summary).name);
             let message_name = match (rpc_name, summary.verdict) {
-                (Some(rpc_name), Verdict::REQUEST) => rpc_name,
+                (Some(rpc_name), Verdict::Asks) => rpc_name,
                 (Some(rpc_name), _) => label!("step-response", rpc = rpc_name),
-                (None, Verdict::REQUEST) => label!("inspector-request"),
+                (None, Verdict::Asks) => label!("inspector-request"),
                 (None, _) => label!("inspector-response"),
             };
             return Some(tr!("step-message", node = node_name, other = language().who(from), message = message_name));

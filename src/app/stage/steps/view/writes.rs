@@ -54,7 +54,7 @@ impl Rejection {
             }
             _ => None,
         })?;
-        let is_from_leader = request.verdict == Verdict::REQUEST
+        let is_from_leader = request.verdict == Verdict::Asks
             && matches!(request.kind.rpc(), Some("AppendEntries" | "InstallSnapshot" | "BeginQuorumEpoch"));
         let is_refusal = notes_of(trace).any(|note| note.summary().theme == NoteCategory::Refusal);
         (is_from_leader && is_refusal).then_some(Self { node, sender, is_for_old_term: request.epoch < response.epoch })

@@ -138,7 +138,7 @@ fn flight(bid: Bid, node: ReplicaId, style: MessageStyle, sent_us: u64, vocabula
         lost: None,
         held: None,
         is_routine: false,
-        kind: Traffic::HEARTBEATS as usize,
+        kind: Traffic::Quiet as usize,
     }
 }
 

@@ -22,9 +22,9 @@ use std::rc::Rc;
 /// Fetch without an error.
 fn claimed_role(message: &MessageSummary<AnyKind>) -> Option<RoleKind> {
     Some(match (message.verdict, message.kind.rpc()?) {
-        (Verdict::REQUEST, "AppendEntries" | "InstallSnapshot" | "BeginQuorumEpoch")
-        | (Verdict::Granted | Verdict::ACKNOWLEDGED, "Fetch") => RoleKind::Leader,
-        (Verdict::REQUEST, "RequestVote" | "Vote") => RoleKind::Candidate,
+        (Verdict::Asks, "AppendEntries" | "InstallSnapshot" | "BeginQuorumEpoch")
+        | (Verdict::Granted | Verdict::Plain, "Fetch") => RoleKind::Leader,
+        (Verdict::Asks, "RequestVote" | "Vote") => RoleKind::Candidate,
         _ => return None,
     })
 }
@@ -115,8 +115,8 @@ fn arrows(session: &Session, trace: &[TraceEvent], arrow_number: u32) -> Vec<Rc<
         let rpc = namer.name_summary((from, to, arrow_number), &summary);
         // The summary of an acknowledgement counts the entries that it confirms.
         let carries_entries = match summary.kind.rpc() {
-            Some("AppendEntries") => summary.verdict == Verdict::REQUEST,
-            Some("Fetch") => summary.verdict != Verdict::REQUEST,
+            Some("AppendEntries") => summary.verdict == Verdict::Asks,
+            Some("Fetch") => summary.verdict != Verdict::Asks,
             _ => false,
         };
         let entry_count = if carries_entries { summary.entries } else { 0 };

@@ -45,7 +45,7 @@ fn assert_delivery(session: &mut Session, delivery: &Delivery, url: &str) {
     session.step();
     assert_state(session, &delivery.actual.state, url);
     let reply = session.last_step().iter().find_map(|event| match event.what {
-        TraceEventKind::Sent { summary, .. } if summary.verdict != Verdict::REQUEST => {
+        TraceEventKind::Sent { summary, .. } if summary.verdict != Verdict::Asks => {
             Some(summary.verdict != Verdict::Refused)
         }
         _ => None,

@@ -51,7 +51,7 @@ fn a_vote_is_rejected_exactly_if_a_check_fails() {
         for event in session.last_step() {
             if let TraceEventKind::Sent { summary, .. } = event.what
                 && summary.traffic() == Traffic::Votes
-                && summary.verdict != Verdict::REQUEST
+                && summary.verdict != Verdict::Asks
             {
                 let has_failed = Transition::last(session).unwrap().checks.iter().any(|it| it.passed == Some(false));
                 assert_eq!(has_failed, summary.verdict == Verdict::Refused, "{context}: {:?}", applied(session));

@@ -118,7 +118,7 @@ fn a_leader_cannot_commit_without_the_acknowledgements() {
     let mut sandbox = Sandbox::elected(Family::PAPER);
     sandbox.click("Write");
     (2..=5).for_each(|follower| sandbox.deliver(1, follower));
-    sandbox.drop_messages(|verdict| verdict != Verdict::REQUEST);
+    sandbox.drop_messages(|verdict| verdict != Verdict::Asks);
     assert_eq!(sandbox.text(), "x = 1 has reached a majority. The leader has not heard that yet.");
 }
 

@@ -74,7 +74,7 @@ mod native {
     }
 
     fn warm(replicas: u8, mode: ExecutorMode) -> Sim {
-        let client = ClientSettings { form: mode, poll_state_max_age_ms: 0 };
+        let client = ClientSettings { mode, poll_state_max_age_ms: 0 };
         let mut run = Run::default();
         (run.replicas, run.client) = (replicas, client);
         let session = Session::from_run(run).expect("a good record");

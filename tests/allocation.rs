@@ -12,7 +12,7 @@ static ALLOCATOR: &StatsAlloc<System> = &INSTRUMENTED_SYSTEM;
 fn a_warm_idle_cluster_allocates_nothing() {
     for mode in [ExecutorMode::SeparateEvents, ExecutorMode::OnePoll] {
         for family in Family::ALL {
-            allocates_nothing(ProtocolSettings::of(family), ClientSettings { form: mode, ..ClientSettings::default() });
+            allocates_nothing(ProtocolSettings::of(family), ClientSettings { mode, ..ClientSettings::default() });
         }
     }
 }

@@ -120,7 +120,7 @@ fn search_randomly(args: &Args, cluster: Option<&Run>) -> Report {
     let (run_count, event_count, found_run) = (AtomicU64::new(0), AtomicU64::new(0), OnceLock::new());
     let search_from_seed = |seed: u64| {
         let mut random_search = RandomSearch::new(
-            SearchCriteria { cluster: cluster.cloned(), off: args.off.clone(), ..SearchCriteria::default() },
+            SearchCriteria { cluster: cluster.cloned(), rule_change: args.off.clone(), ..SearchCriteria::default() },
             seed,
         );
         while found_run.get().is_none() && start.elapsed().as_secs() < args.seconds {

@@ -229,7 +229,7 @@ impl Simulation {
         let message = self.session.base().protocol.message(to, &probe);
         let message =
             message.ok_or_else(|| error(Code::NoSuch.name(), "message", "the protocol has no such message"))?;
-        let sim_after_delivery = sim.hearing(from, to, message);
+        let sim_after_delivery = sim.after_receiving(from, to, message);
         let is_new = |(key, _): &(DeliveryKey, &Flight)| key.from == to && !sim.flights().any(|(old, _)| old == *key);
         let responses =
             sim_after_delivery.flights().filter(is_new).map(|flight| self.message(&sim_after_delivery, flight));

@@ -19,9 +19,9 @@ pub fn error(code: &str, path: &str, message: &str) -> JsValue {
     error.into()
 }
 
-/// Converts an error in the input. Its field `says` is the message.
+/// Converts an error in the input.
 pub fn input_error(problem: &InputError) -> JsValue {
-    error(problem.code.name(), &problem.path, &problem.says)
+    error(problem.code.name(), &problem.path, &problem.message)
 }
 
 pub fn link_error(problem: &LinkError) -> JsValue {

@@ -67,7 +67,7 @@ impl Hunter {
             changed_cluster.validate().map_err(|error| input_error(&error))?;
         }
         let seed = seed.map_or(0, |seed| seed.0);
-        let criteria = SearchCriteria { cluster, family, off: rule_change, condition };
+        let criteria = SearchCriteria { cluster, family, rule_change, condition };
         Ok(Self(RandomSearch::new(criteria, seed)))
     }
 

@@ -265,7 +265,7 @@ impl Simulation {
         let explanation = explain(&own_input.events, is_unfinished);
         to_js(&Done {
             text: wording::plain(&self.session, &wording::describe(&self.session, trace, is_unfinished)),
-            refused: explanation.refused.map(|(_, why)| rejection_code(&why)),
+            refused: explanation.rejection.map(|(_, why)| rejection_code(&why)),
             notes: notes(&self.session, trace),
         })
     }

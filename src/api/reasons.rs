@@ -29,7 +29,7 @@ pub fn notes(session: &Session, trace: &[TraceEvent]) -> Vec<Noted> {
     for input in inputs_of(trace) {
         let phrases = wording::step_phrases(session, &input.events);
         for event in &input.events {
-            if let TraceEventKind::Note(note) = event.what {
+            if let TraceEventKind::Note(note) = event.kind {
                 notes.push(to_api_note(session, event.replica, &note, &phrases.note(event.replica, &note)));
             }
         }

@@ -86,9 +86,9 @@ impl Suffixes {
 
     /// Also selects the suffixes for the input with this trace.
     pub fn in_step(self, trace: &[TraceEvent]) -> Self {
-        let any_event = |test: fn(TraceEventKind) -> bool| trace.iter().any(|event| test(event.what));
+        let any_event = |test: fn(TraceEventKind) -> bool| trace.iter().any(|event| test(event.kind));
         let is_read = |kind| match kind {
-            TraceEventKind::Command(Command::Ask { ask: StateMachineRequest::Read { .. }, .. }) => true,
+            TraceEventKind::Command(Command::Ask { request: StateMachineRequest::Read { .. }, .. }) => true,
             TraceEventKind::Delivered { summary, .. } => summary.kind.rpc() == Some("ReadIndex"),
             _ => false,
         };

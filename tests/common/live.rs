@@ -95,7 +95,7 @@ fn start(family: Family, mode: ExecutorMode) -> Vec<Member> {
         let mut random = Dice(Stream::of_link(2026, ReplicaId(id), ReplicaId(id)));
         let mut effects: Effects = Effects::default();
         let mut env = Environment { settings: &settings, random: &mut random, effects: &mut effects };
-        let client_settings = ClientSettings { form: mode, poll_state_max_age_ms: 0 };
+        let client_settings = ClientSettings { mode, poll_state_max_age_ms: 0 };
         let (disk, clock) = (settings.disk_of(DiskContents::default()), LocalClock::default());
         let client = RaftClient::new(ReplicaId(id), MEMBERS, disk, executor.clone(), client_settings, clock, &mut env);
         let mut driver = RaftClientDriver::new(client);

@@ -95,7 +95,7 @@ impl Faults {
     pub fn cluster(&mut self, seed: u64) -> Run {
         let mut run = random_cluster(seed).with_latest_behaviour();
         if let ProtocolSettings::Classic(raft) = &mut run.protocol {
-            raft.off.set_pipelining(self.below(2) == 0);
+            raft.options.set_pipelining(self.below(2) == 0);
         }
         if self.below(3) > 0 {
             let Durations { sync_us, apply_us, snapshot_us, sync_mode, .. } = self.durations();

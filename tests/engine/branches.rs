@@ -209,7 +209,7 @@ fn a_search_stops_at_the_first_step_where_its_condition_holds() {
         session
             .marks()
             .iter()
-            .filter(|mark| matches!(mark.what, MarkKind::Committed { .. }))
+            .filter(|mark| matches!(mark.kind, MarkKind::Committed { .. }))
             .map(|mark| mark.step)
             .max()
     );

@@ -112,7 +112,7 @@ fn messages(sim: &mut Sim, until_us: u64) -> BTreeMap<(ReplicaId, ReplicaId, u32
     let mut all = BTreeMap::new();
     while sim.next_due_us() <= until_us && sim.step() {
         for event in sim.last_step() {
-            if let TraceEventKind::Sent { to, number, at_us, .. } = event.what {
+            if let TraceEventKind::Sent { to, number, at_us, .. } = event.kind {
                 all.insert((event.replica, to, number), (event.at_us, at_us));
             }
         }
@@ -187,7 +187,7 @@ fn every_message_uses_the_same_number_of_random_draws_under_any_settings() {
         let mut session = Session::from_run(run).expect("it opens");
         let link = (ReplicaId(0), ReplicaId(session.sim().replicas() - 1));
         let on_link = |event: &&raftwerk::sim::TraceEvent| {
-            event.replica == link.0 && matches!(event.what, TraceEventKind::Sent { to, .. } if to == link.1)
+            event.replica == link.0 && matches!(event.kind, TraceEventKind::Sent { to, .. } if to == link.1)
         };
         let mut sent = session.sim().last_step().iter().filter(on_link).count();
         for _ in 0..400 {

@@ -13,7 +13,7 @@ use raftwerk::session::Session;
 use raftwerk::sim::{Command, Sim, TraceEvent, TraceEventKind, Writes};
 use std::collections::BTreeMap;
 
-const ONE_POLL: ClientSettings = ClientSettings { form: ExecutorMode::OnePoll, poll_state_max_age_ms: 0 };
+const ONE_POLL: ClientSettings = ClientSettings { mode: ExecutorMode::OnePoll, poll_state_max_age_ms: 0 };
 
 /// Per replica and per directed link what happened, in words that differ when anything differs.
 #[derive(Debug, Default, PartialEq)]
@@ -31,7 +31,7 @@ impl Story {
 
     fn add(&mut self, sim: &Sim, trace: &[TraceEvent]) {
         for event in trace {
-            if let TraceEventKind::Sent { to, number, at_us, fate: outcome, summary } = event.what {
+            if let TraceEventKind::Sent { to, number, at_us, outcome, summary } = event.kind {
                 let line = format!("{} #{number} {summary:?} {at_us} {outcome:?}", event.at_us);
                 self.links.entry((event.replica, to)).or_default().push(line);
             }
@@ -135,7 +135,7 @@ fn count(client: ClientSettings, steps: u64) -> (u64, u64, u64, u64) {
     let mut messages = 0;
     for _ in 0..steps {
         session.step();
-        let delivered = |event: &&TraceEvent| matches!(event.what, TraceEventKind::Delivered { .. });
+        let delivered = |event: &&TraceEvent| matches!(event.kind, TraceEventKind::Delivered { .. });
         messages += session.last_step().iter().filter(delivered).count() as u64;
     }
     let after = totals(&session);
@@ -170,7 +170,7 @@ fn a_poll_precedes_a_message_of_the_same_instant() {
             session.step();
             for event in session.last_step() {
                 let looked_us = &mut looked_us[event.replica.index()];
-                match event.what {
+                match event.kind {
                     TraceEventKind::Task {
                         kind: TaskKind::PollState | TaskKind::Timer(_) | TaskKind::Poll, ..
                     } => {
@@ -184,7 +184,7 @@ fn a_poll_precedes_a_message_of_the_same_instant() {
                 }
             }
         }
-        assert!(seen > 500 || client.form == ExecutorMode::OnePoll);
+        assert!(seen > 500 || client.mode == ExecutorMode::OnePoll);
     }
 }
 
@@ -206,7 +206,7 @@ fn neither_mode_busy_polls_in_an_idle_cluster() {
         for _ in 0..5_000 {
             session.step();
             let tasks =
-                session.last_step().iter().filter(|event| matches!(event.what, TraceEventKind::Task { .. })).count();
+                session.last_step().iter().filter(|event| matches!(event.kind, TraceEventKind::Task { .. })).count();
             assert!((1..=12).contains(&tasks), "{tasks} tasks at event {}", session.position());
             let now_us = session.sim().now_us();
             // The cluster's own idea of what is next agrees with its executors'.

@@ -154,7 +154,7 @@ fn unsupported_combinations_of_changes_are_rejected() {
     ] {
         let error = Run::from_json(&json!({"format": 1, "replicas": 4, "protocol": {"classic": settings}}).to_string())
             .unwrap_err();
-        assert!(error.says.contains(says), "{error}");
+        assert!(error.message.contains(says), "{error}");
     }
 }
 
@@ -174,7 +174,7 @@ fn each_unsafe_variant_has_a_stored_counterexample() {
 #[test]
 fn the_other_variants_survive_a_search() {
     for variant in Variant::ALL.iter().filter(|it| it.impact() != Impact::Unsafe) {
-        let wanted = SearchCriteria { off: Some(variant.name().to_owned()), ..SearchCriteria::default() };
+        let wanted = SearchCriteria { rule_change: Some(variant.name().to_owned()), ..SearchCriteria::default() };
         let found = RandomSearch::new(wanted, 1 << 40).search(20_000 * seeds(5).count() as u64);
         assert!(found.is_none(), "{variant:?}: #{}", found.unwrap().run.to_link());
     }

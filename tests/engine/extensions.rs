@@ -27,7 +27,7 @@ fn an_action_is_a_step_that_can_be_undone_and_starts_a_branch() {
         session.act(set_interval(1, 9_000)).unwrap();
         assert_eq!((session.position(), session.branch()), (position + 1, 1));
         assert_eq!(intervals(&session), [5_000, 9_000, 5_000]);
-        assert_eq!(session.marks().last().map(|mark| (mark.step, mark.what)), Some((position + 1, MarkKind::Fault)));
+        assert_eq!(session.marks().last().map(|mark| (mark.step, mark.kind)), Some((position + 1, MarkKind::Fault)));
 
         assert!(session.undo());
         assert_eq!((intervals(&session), session.branches().len()), (vec![5_000; 3], 1));
@@ -35,7 +35,7 @@ fn an_action_is_a_step_that_can_be_undone_and_starts_a_branch() {
         session.step_back();
         assert_eq!(intervals(&session), [5_000; 3]);
         session.step();
-        assert_eq!(session.last_step()[0].what, TraceEventKind::Command(set_interval(1, 9_000)));
+        assert_eq!(session.last_step()[0].kind, TraceEventKind::Command(set_interval(1, 9_000)));
         assert!(session.switch(0));
         assert_eq!(intervals(&session), [5_000; 3]);
         assert_eq!(intervals(&session.beside(1).unwrap()), [5_000, 9_000, 5_000]);

@@ -230,7 +230,7 @@ fn each_chapter_of_a_history_agrees_with_the_cluster_beside_it() {
         for chapter in session.base().chapters.clone() {
             let (before, text, mut commands) = (session.sim().clone(), &chapter.text, Vec::new());
             while session.position() < chapter.position && session.step() {
-                commands.extend(session.sim().last_step().iter().map(|it| format!("{:?}", it.what)));
+                commands.extend(session.sim().last_step().iter().map(|it| format!("{:?}", it.kind)));
             }
             for (command, words) in [("Command(Crash", "crashed"), ("Command(Drop", "were lost")] {
                 assert_eq!(

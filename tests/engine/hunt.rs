@@ -33,7 +33,7 @@ fn ten_million_events_with_every_fault_violate_no_safety_property() {
                     let seed = seeds.fetch_add(1, Ordering::Relaxed);
                     let mut run = RandomRun::starting_from(random_cluster(seed));
                     if let Some(found) = run.advance(RUN) {
-                        panic!("seed {seed}: {:?}\n#{}", found.shows, found.run.to_link());
+                        panic!("seed {seed}: {:?}\n#{}", found.finding, found.run.to_link());
                     }
                     checked.fetch_add(run.events(), Ordering::Relaxed);
                 }
@@ -50,13 +50,13 @@ fn a_run_with_a_violation_shrinks_to_fewer_than_ten_actions() {
         run.protocol.switch(rule, false);
         let found =
             RandomRun::starting_from(run).advance(RUN).unwrap_or_else(|| panic!("without {rule} something breaks"));
-        let (shows, acts) = (found.shows, found.run.commands.len());
+        let (shows, acts) = (found.finding, found.run.commands.len());
         let least = found.shrunk().run;
         assert!(least.commands.len() < 10 && least.commands.len() < acts, "{rule}: {} acts", least.commands.len());
         // Whoever opens the link sees the same.
         let shared = Run::from_link(&least.to_link()).expect("a good link").expect("a link");
         let session = Session::from_run(shared).expect("a run");
-        let here = FoundRun::here(&session).map(|it| (it.shows, it.run.position));
+        let here = FoundRun::here(&session).map(|it| (it.finding, it.run.position));
         assert_eq!(here, Some((shows, least.position)), "{rule}");
     }
 }
@@ -69,7 +69,7 @@ fn the_random_runs_cover_the_intended_protocol_events() {
         let mut run = RandomRun::starting_from(random_cluster(seed));
         while run.events() < RUN && run.step() {
             for event in run.sim().last_step() {
-                let what = match event.what {
+                let what = match event.kind {
                     TraceEventKind::Note(Either::KRaft(note)) => match note {
                         Note::ChangeCommitted { .. } => "a change of the voters was committed",
                         Note::ChangeRefused { .. } => "a change of the voters was refused",
@@ -102,10 +102,10 @@ fn the_random_runs_cover_the_intended_protocol_events() {
                         }
                         _ => continue,
                     },
-                    TraceEventKind::Call(ClientNote::Heard { want: ClientOperation::Read, .. }) => {
+                    TraceEventKind::Client(ClientNote::Heard { operation: ClientOperation::Read, .. }) => {
                         "Raft: a client read"
                     }
-                    TraceEventKind::Call(ClientNote::SessionEnded { .. }) => "Raft: a session ended",
+                    TraceEventKind::Client(ClientNote::SessionEnded { .. }) => "Raft: a session ended",
                     _ => continue,
                 };
                 *seen.entry(what).or_default() += 1;
@@ -129,7 +129,7 @@ fn an_exhaustive_search_finds_a_violation_only_if_a_rule_is_disabled() {
             ExhaustiveSearch::of(minimal_cluster(family, Some("one_vote")).expect("both have this rule"), bounds);
         let found = (0..6).find_map(|_| all.explore()).expect("two leaders in one term");
         // Two stand, one votes for both, and both hear of it. Fewer choices are not enough.
-        assert_eq!((found.shows, found.run.commands.len()), (SearchFinding::Broken(Property::ElectionSafety), 6));
+        assert_eq!((found.finding, found.run.commands.len()), (SearchFinding::Violation(Property::ElectionSafety), 6));
         let session = Session::from_run(found.run).expect("a run");
         assert_eq!(session.sim().violations()[0].property, Property::ElectionSafety);
     }

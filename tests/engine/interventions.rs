@@ -65,7 +65,8 @@ fn a_paused_node_does_nothing_and_its_messages_are_queued() {
     pass(&mut session, 5_000_000);
     assert_eq!(session.sim().status(paused), stands);
     assert!(session.sim().pending().iter().all(|event| event.replica != paused || event.at_us == NEVER));
-    let waiting = session.sim().flights().filter(|(key, flight)| key.to == paused && flight.door_us.is_some()).count();
+    let waiting =
+        session.sim().flights().filter(|(key, flight)| key.to == paused && flight.paused_arrival_us.is_some()).count();
     assert!(waiting > 0);
     let (_, name) = flights(&session).into_iter().find(|(_, name)| name.1 == paused).expect("one waits");
     let event = EventName::Delivery { from: name.0, to: name.1, number: name.2, is_copy: name.3 };
@@ -94,7 +95,7 @@ fn a_paused_node_does_nothing_and_its_messages_are_queued() {
     pass(&mut session, 2_000_000);
     act(&mut session, Command::Crash { replica: paused, keep_unflushed: true });
     assert!(!session.sim().is_paused(paused));
-    assert!(session.sim().flights().all(|(_, flight)| flight.door_us.is_none()));
+    assert!(session.sim().flights().all(|(_, flight)| flight.paused_arrival_us.is_none()));
 }
 
 #[test]
@@ -239,9 +240,9 @@ fn a_client_follows_redirects_and_is_acknowledged_after_the_commit() {
     pass(&mut session, 2_000_000);
     let told = request(&session, 1);
     let Outcome::Acknowledged { offset } = told.outcome else { panic!("{told:?}") };
-    assert_eq!(session.sim().clients()[0].believes(), leader);
-    assert_eq!(told.taken.len(), 1);
-    assert_eq!(fate(session.sim(), 0, 1, told.taken[0]), RequestResult::Committed);
+    assert_eq!(session.sim().clients()[0].assumed_leader(), leader);
+    assert_eq!(told.appended_at.len(), 1);
+    assert_eq!(fate(session.sim(), 0, 1, told.appended_at[0]), RequestResult::Committed);
     assert!(session.sim().status(leader).and_then(|it| it.committed).is_some_and(|committed| committed > offset));
     let sent: u8 = told.attempts;
     assert!(sent <= 2, "one redirect at most: the first it asks knows the leader");
@@ -282,7 +283,7 @@ fn a_write_to_an_isolated_leader_is_overwritten_and_its_outcome_stays_unknown_to
     act(&mut session, Command::Partition { groups });
     act(&mut session, set(3));
     pass(&mut session, 200_000);
-    let taken = request(&session, 3).taken[0];
+    let taken = request(&session, 3).appended_at[0];
     assert_eq!(fate(session.sim(), 0, 3, taken), RequestResult::Open);
     pass(&mut session, 20_000_000);
     assert_eq!(request(&session, 3).outcome, Outcome::Unknown);
@@ -310,7 +311,7 @@ fn an_excessive_request_rate_skips_and_counts_requests_and_keeps_the_queue_bound
     ));
     act(&mut session, Command::SetRate { client: 0, every_us: 0 });
     pass(&mut session, 30_000_000);
-    assert!(session.sim().clients()[0].alarms().all(|(_, timer, _)| timer != ClientTimer::Next));
+    assert!(session.sim().clients()[0].timers().all(|(_, timer, _)| timer != ClientTimer::Next));
     assert!(session.sim().clients()[0].requests().all(|request| !matches!(request.outcome, Outcome::Waits)));
 }
 
@@ -335,7 +336,7 @@ fn time_advances_with_minimal_latency_and_zero_latency_or_zero_timeouts_are_reje
     run.links = none;
     let error = run.validate().expect_err("they would ask for ever");
     assert_eq!(error.path, "links.latency_max_us");
-    assert!(error.says.contains("at least 100 µs"), "{error}");
+    assert!(error.message.contains("at least 100 µs"), "{error}");
     let (mut session, _) = led(2, 3);
     let set = Command::SetLink { link: None, conditions: none };
     assert!(

@@ -12,7 +12,7 @@ fn done(run: Run, until_us: u64) -> Vec<(u64, Command)> {
     let mut session = Session::from_run(run).expect("it opens");
     let mut done = Vec::new();
     while session.next_due_us() <= until_us && session.step() {
-        done.extend(session.last_step().iter().filter_map(|event| match event.what {
+        done.extend(session.last_step().iter().filter_map(|event| match event.kind {
             TraceEventKind::Command(command) if command.suits_any_run() => Some((event.at_us, command.into())),
             _ => None,
         }));

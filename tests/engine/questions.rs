@@ -80,7 +80,7 @@ fn a_rejected_vote_is_explained_by_the_voters_note() {
     let mut found = 0;
     for _ in 0..60 {
         assert!(session.step());
-        let refusal = session.last_step().iter().find_map(|event| match event.what {
+        let refusal = session.last_step().iter().find_map(|event| match event.kind {
             TraceEventKind::Sent { to, number, summary, .. } if summary.verdict == Verdict::Refused => {
                 Some((event.replica, to, number))
             }

@@ -154,14 +154,14 @@ impl Trial {
             self.fail(&format!("{violation:?}"));
         }
         for event in self.sim.last_step() {
-            match event.what {
+            match event.kind {
                 TraceEventKind::Note(Either::KRaft(Note::Truncated { .. })) => self.coverage.truncations += 1,
                 TraceEventKind::Note(Either::KRaft(Note::ToldDiverging { .. })) => self.coverage.diverging += 1,
                 TraceEventKind::Note(Either::KRaft(Note::Lost { .. })) => self.coverage.split_votes += 1,
                 TraceEventKind::Note(Either::KRaft(Note::Became { to: RoleKind::Resigned, .. })) => {
                     self.coverage.resignations += 1;
                 }
-                TraceEventKind::Sent { fate: raftwerk::sim::SendOutcome::Lost, .. } => self.coverage.lost += 1,
+                TraceEventKind::Sent { outcome: raftwerk::sim::SendOutcome::Lost, .. } => self.coverage.lost += 1,
                 TraceEventKind::Failed(fault, task) if self.holds.contains(&Property::MonotonicEpoch) => {
                     self.fail(&format!("{fault:?} in {task:?}"));
                 }

@@ -54,7 +54,7 @@ fn bad_input_names_its_field() {
     for seed in ["18446744073709551616", "-1", "1e3", "0x10", "1 000", "", "007"] {
         assert_eq!(bad("\"seed\": \"1\"", &format!("\"seed\": \"{seed}\"")).path, "seed", "{seed:?}");
     }
-    assert!(bad("\"title\"", "\"__proto__\"").says.contains("unknown field"));
+    assert!(bad("\"title\"", "\"__proto__\"").message.contains("unknown field"));
 }
 
 #[test]

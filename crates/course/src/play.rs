@@ -121,7 +121,7 @@ impl Play {
             latency_max_us: ENDLESS_LATENCY_US,
             ..LinkConditions::default()
         };
-        let client = ClientSettings { form: mode, ..ClientSettings::default() };
+        let client = ClientSettings { mode, ..ClientSettings::default() };
         let mut run = Run::new(protocol, node_count, 1);
         (run.links, run.client) = (links, client);
         let session = Session::from_run(run).expect("good settings");
@@ -147,8 +147,8 @@ impl Play {
             return;
         }
         for event in self.session.last_step() {
-            match event.what {
-                TraceEventKind::Sent { to, number, fate: SendOutcome::Flies, .. } => {
+            match event.kind {
+                TraceEventKind::Sent { to, number, outcome: SendOutcome::InFlight, .. } => {
                     self.flights.push((event.replica, to, number));
                 }
                 TraceEventKind::Refused(error) => self.responses.push(error_text(error)),
@@ -319,7 +319,7 @@ impl Play {
                     });
                 }
             }
-            "R" => self.act(Command::Ask { replica: named_node(), ask: StateMachineRequest::Read { key: 0 } }),
+            "R" => self.act(Command::Ask { replica: named_node(), request: StateMachineRequest::Read { key: 0 } }),
             "snap" => self.act(Command::TakeSnapshot { replica: named_node() }),
             "clock" => {
                 let percent: u32 = factor.parse().expect("percent");
@@ -433,13 +433,13 @@ impl Play {
 fn parse_request(replica: ReplicaId, request_text: &str) -> Command {
     if let Some((session, number)) = request_text.split_once('#') {
         let [session, number] = [session, number].map(|text| text.parse().expect("a number"));
-        return Command::Ask { replica, ask: StateMachineRequest::Add { session, number, key: 0, by: 1 } };
+        return Command::Ask { replica, request: StateMachineRequest::Add { session, number, key: 0, by: 1 } };
     }
     let (verb, node_digits) =
         request_text.split_at(request_text.find(|c: char| c.is_ascii_digit()).unwrap_or(request_text.len()));
-    let change = |kind| Command::ChangeMembers { replica, how: kind, who: parse_nodes(node_digits) };
+    let change = |kind| Command::ChangeMembers { replica, change: kind, nodes: parse_nodes(node_digits) };
     match verb {
-        "reg" => Command::Ask { replica, ask: StateMachineRequest::Register },
+        "reg" => Command::Ask { replica, request: StateMachineRequest::Register },
         "to" => Command::Transfer { replica, to: parse_nodes(node_digits).iter().next() },
         "add" => change(MemberChange::Add),
         "rm" => change(MemberChange::Remove),

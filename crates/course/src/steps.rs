@@ -102,7 +102,7 @@ impl Step {
             }
             Self::Transfer(from, to) => Command::Transfer { replica: id(from), to: Some(id(to)) },
             Self::ChangeMembers(node, change, nodes) => {
-                Command::ChangeMembers { replica: id(node), how: change, who: ids(nodes).collect::<ReplicaSet>() }
+                Command::ChangeMembers { replica: id(node), change, nodes: ids(nodes).collect::<ReplicaSet>() }
             }
             Self::TakeSnapshot(node) => Command::TakeSnapshot { replica: id(node) },
             Self::SetClockRate(node, percent) => Command::SetClock { replica: id(node), rate_ppm: percent * 10_000 },

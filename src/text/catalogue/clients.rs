@@ -20,7 +20,7 @@ impl Phrases {
     pub fn client_fields(self, state: &ClientState) -> Vec<(&'static str, String)> {
         let (tally, options) = (state.tally(), state.options());
         vec![
-            (self.label("client-assumed-leader"), self.who(state.believes()).plain(&[])),
+            (self.label("client-assumed-leader"), self.who(state.assumed_leader()).plain(&[])),
             (self.label("client-acknowledged"), tally.acknowledged.to_string()),
             (self.label("client-rejected"), tally.refused.to_string()),
             (self.label("client-unknown"), tally.unknown.to_string()),

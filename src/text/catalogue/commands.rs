@@ -40,7 +40,7 @@ impl Phrases {
         Command::Restart { replica: node, is_wiped: true } => tr!(for self, "command-restart-wiped", node),
         Command::Restart { replica: node, .. } => tr!(for self, "command-restart", node),
         Command::Resign { replica: node } => tr!(for self, "command-resign", node),
-        Command::ChangeMembers { replica: node, how: change, who: members } => match change {
+        Command::ChangeMembers { replica: node, change, nodes: members } => match change {
             MemberChange::Add => tr!(for self, "command-add-voters", node, members),
             MemberChange::Remove => tr!(for self, "command-remove-voters", node, members),
             MemberChange::Learn => tr!(for self, "command-add-learners", node, members),
@@ -48,7 +48,7 @@ impl Phrases {
         },
         Command::Transfer { replica: node, to: Some(to) } => tr!(for self, "command-transfer-to", node, to),
         Command::Transfer { replica: node, to: None } => tr!(for self, "command-transfer", node),
-        Command::Ask { replica: node, ask: request } => match request {
+        Command::Ask { replica: node, request } => match request {
             StateMachineRequest::Read { key } => tr!(for self, "command-read", node, key = key_name(key)),
             StateMachineRequest::Register => tr!(for self, "command-register", node),
             // Session 0 means that the request belongs to no client session.

@@ -113,8 +113,8 @@ impl Phrases {
             Value::Node(Some(id)) => self.node(id),
             Value::Nodes(nodes) => short_names(self, nodes.iter()),
             Value::Ranked(nodes) => short_names(self, nodes.into_iter()),
-            Value::Yes(true) => tr!(for self, "value-yes"),
-            Value::Yes(false) => tr!(for self, "value-no"),
+            Value::Bool(true) => tr!(for self, "value-yes"),
+            Value::Bool(false) => tr!(for self, "value-no"),
             Value::Word(word) => word.into(),
             // The state machine's contents: `x = 1, y = 7`.
             Value::Map(map) => {
@@ -198,10 +198,10 @@ impl Phrases {
             ReplyStatus::Declined { leader: Some(leader) } => tr!(for self, "result-redirect", leader),
             ReplyStatus::Declined { leader: None } => tr!(for self, "result-no-leader"),
             ReplyStatus::Full => tr!(for self, "result-full"),
-            ReplyStatus::NoLonger => tr!(for self, "result-unknown"),
+            ReplyStatus::OutcomeUnknown => tr!(for self, "result-unknown"),
             ReplyStatus::Answered { value: Some(value), .. } => tr!(for self, "result-value", value),
             ReplyStatus::Answered { value: None, .. } => tr!(for self, "result-no-value"),
-            ReplyStatus::HandsOver { to } => tr!(for self, "result-transferring", to),
+            ReplyStatus::Transferring { to } => tr!(for self, "result-transferring", to),
             ReplyStatus::Expired => tr!(for self, "result-expired"),
         }
     }

@@ -20,9 +20,9 @@ impl Phrases {
             Fault::TruncationBelowHighWatermark { offset, high_watermark: committed } => {
                 tr!(for self, "halt-truncation", node, offset, commit_word, committed)
             }
-            Fault::RequestCalledInvalid => tr!(for self, "halt-invalid-request", node),
+            Fault::InvalidRequest => tr!(for self, "halt-invalid-request", node),
             Fault::SnapshotMismatch => tr!(for self, "halt-snapshot-mismatch", node),
-            Fault::HighWatermarkBack { from, to } => {
+            Fault::HighWatermarkDecrease { from, to } => {
                 tr!(for self, "halt-commit-decreased", node, commit_word, from, to)
             }
             Fault::TaskFailed => tr!(for self, "halt-exception", node),
@@ -58,13 +58,13 @@ impl Phrases {
                 Sentence::default()
             }
         };
-        let Explanation { why: cause_note, then: effect_note, calls: client_notes, .. } = explanation;
-        if let (Some((node, error)), []) = (explanation.refused, client_notes.as_slice()) {
+        let Explanation { cause: cause_note, effect: effect_note, client_notes, .. } = explanation;
+        if let (Some((node, error)), []) = (explanation.rejection, client_notes.as_slice()) {
             return self.join([command_sentence, self.rejection(node, error)]);
         }
         // An explanation has only the last change of role. The first one gives the trigger, so all of them are told.
         let describe = |(node, note): (ReplicaId, AnyNote)| {
-            let is_role_change = |note: &AnyNote| note.summary().theme == NoteCategory::Role;
+            let is_role_change = |note: &AnyNote| note.summary().category == NoteCategory::Role;
             let mut earlier_notes = notes_of(trace).filter(|other| is_role_change(&note) && is_role_change(other));
             earlier_notes.next_back();
             let last = self.note(node, &note);
@@ -74,7 +74,7 @@ impl Phrases {
         let (cause, effect) = (cause_note.map(describe), effect_note.map(describe));
         let citation = effect.as_ref().or(cause.as_ref()).map_or("", |sentence| sentence.reference);
         // The sentence about the client's request already says that the node accepted the request.
-        let is_acceptance = cause_note.is_some_and(|(_, note)| note.summary().theme == NoteCategory::Taken);
+        let is_acceptance = cause_note.is_some_and(|(_, note)| note.summary().category == NoteCategory::WriteAccepted);
         let cause = cause.filter(|_| !is_acceptance || client_notes.is_empty());
         let client_sentences = client_notes.iter().take(2).map(|&(id, note)| describe_client_note(self, id, note));
         let mut text = self.join([command_sentence].into_iter().chain(cause).chain(client_sentences).chain(effect));
@@ -158,7 +158,7 @@ fn describe_trigger(phrases: Phrases, explanation: &Explanation) -> Sentence {
             tr!(for phrases, "event-task-no-effect", node, task = phrases.task(kind))
         }
         Trigger::Task { replica: node, kind: None } => tr!(for phrases, "event-task-queued", node),
-        Trigger::Client { client, alarm: timer } => {
+        Trigger::Client { client, timer } => {
             tr!(for phrases, "event-timer", owner = phrases.client(client), timer = client_timer_name(phrases, timer))
         }
         Trigger::Began | Trigger::Command(_) => Sentence::default(),
@@ -203,19 +203,19 @@ fn describe_client_note(phrases: Phrases, actor: ReplicaId, note: ClientNote) ->
                 offset = index_name(offset)
             )
         }
-        ClientNote::NoLonger { client, number } => {
+        ClientNote::OutcomeUnknown { client, number } => {
             tr!(for phrases, "call-leadership-lost", actor, client = phrases.client(client), number)
         }
         ClientNote::Acknowledged { number, offset } => {
             tr!(for phrases, "call-acknowledged", actor, number, offset = index_name(offset))
         }
-        ClientNote::Heard { want: ClientOperation::Register, value, .. } => {
+        ClientNote::Heard { operation: ClientOperation::Register, value, .. } => {
             tr!(for phrases, "call-session-opened", actor, session = value.unwrap_or(0))
         }
-        ClientNote::Heard { number, want: ClientOperation::Read, value: Some(value) } => {
+        ClientNote::Heard { number, operation: ClientOperation::Read, value: Some(value) } => {
             tr!(for phrases, "call-read", actor, value, number)
         }
-        ClientNote::Heard { number, want: ClientOperation::Read, value: None } => {
+        ClientNote::Heard { number, operation: ClientOperation::Read, value: None } => {
             tr!(for phrases, "call-read-empty", actor, number)
         }
         ClientNote::Heard { number, value, .. } => {

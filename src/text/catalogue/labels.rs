@@ -123,7 +123,7 @@ impl Phrases {
             EventName::Task { replica, number } => {
                 self.pending_task(replica, tr!(for self, "label-task-number", number))
             }
-            EventName::Client { client, alarm: timer, .. } => tr!(
+            EventName::Client { client, timer, .. } => tr!(
                 for self,
                 "label-pending",
                 owner = self.client(client),

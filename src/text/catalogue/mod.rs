@@ -84,10 +84,11 @@ impl Phrases {
 
     /// The rule that a step followed; `None` if the step decided nothing.
     pub fn rule(self, explanation: &Explanation) -> Option<&'static str> {
-        // `why` is the step's cause and `then` its effect. The effect's rule is preferred, except after an election,
-        // which matters more than the new leader's first entry.
-        let election =
-            explanation.why.filter(|(_, note)| note.role_change().is_some_and(|change| change.to == RoleKind::Leader));
-        election.or(explanation.then).or(explanation.why).map(|(_, note)| self.rule_of(&note))
+        // The effect's rule is preferred, except after an election, which matters more than the new leader's first
+        // entry.
+        let election = explanation
+            .cause
+            .filter(|(_, note)| note.role_change().is_some_and(|change| change.to == RoleKind::Leader));
+        election.or(explanation.effect).or(explanation.cause).map(|(_, note)| self.rule_of(&note))
     }
 }

@@ -135,9 +135,11 @@ impl Phrases {
             Change::Elected { leader, .. } => tr!(for self, "brief-elected", leader, need),
             Change::Campaigns(node) if context.is_forced => tr!(for self, "brief-forced-timeout", node),
             Change::Campaigns(node) => tr!(for self, "brief-timeout", node),
-            Change::Counted { candidate, from, is_yes: true } => tr!(for self, "brief-vote-received", candidate, from),
+            Change::Counted { candidate, from, is_granted: true } => {
+                tr!(for self, "brief-vote-received", candidate, from)
+            }
             Change::Counted { candidate, from, .. } => tr!(for self, "brief-rejection-received", candidate, from),
-            Change::Vote { by: voter, to, is_yes: true } => {
+            Change::Vote { by: voter, to, is_granted: true } => {
                 tr!(for self, "brief-vote-granted", voter, to, term_word = terminology.epoch)
             }
             Change::Vote { by: voter, to, .. } => tr!(for self, "brief-vote-rejected", voter, to),
@@ -169,7 +171,7 @@ impl Phrases {
                 None if context.has_new_voters => tr!(for self, "brief-configuration", node),
                 None => tr!(for self, "brief-log-changed", node),
             },
-            Change::Cut(node) => match leader {
+            Change::Truncated(node) => match leader {
                 Some(leader) => {
                     tr!(for self, "brief-truncates-to-leader", node, entries_word = terminology.entries, leader)
                 }

@@ -10,7 +10,7 @@ impl Phrases {
     /// Describes invalid input. The error's detail is always in English, so other languages add its translated
     /// category.
     pub fn invalid_input(self, error: &InputError) -> String {
-        let detail = error.says.as_str();
+        let detail = error.message.as_str();
         match error.code {
             Code::Shape => label!(for self, "input-shape", detail),
             Code::Range => label!(for self, "input-range", detail),

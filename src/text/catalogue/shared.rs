@@ -7,9 +7,9 @@ use crate::tr;
 /// The name of a message to or from a client.
 pub fn client_message(phrases: Phrases, verdict: Verdict) -> &'static str {
     match verdict {
-        Verdict::Asks => phrases.label("message-request"),
+        Verdict::Request => phrases.label("message-request"),
         Verdict::Granted => phrases.label("message-committed"),
-        Verdict::Refused | Verdict::Plain => phrases.label("message-not-accepted"),
+        Verdict::Refused | Verdict::Acknowledged => phrases.label("message-not-accepted"),
     }
 }
 

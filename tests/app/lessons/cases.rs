@@ -101,7 +101,7 @@ fn is_true(sentence: &str, first: &Session, session: &Session) -> bool {
     let elections: Vec<_> = session
         .marks()
         .iter()
-        .filter_map(|mark| match mark.what {
+        .filter_map(|mark| match mark.kind {
             MarkKind::Became { role: RoleKind::Leader, epoch } => Some((mark.replica, epoch)),
             _ => None,
         })

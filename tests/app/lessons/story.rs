@@ -71,7 +71,9 @@ fn the_last_design_is_raft_and_survives_every_earlier_attack() {
     let chapter = story("en").chapters.into_iter().find(|it| matches!(it.activity, Activity::Rematch(_))).unwrap();
     for trial in chapter.trials() {
         let session = end(trial);
-        assert!(matches!(&session.base().protocol, raftwerk::raft::ProtocolSettings::Classic(it) if it.off.is_empty()));
+        assert!(
+            matches!(&session.base().protocol, raftwerk::raft::ProtocolSettings::Classic(it) if it.options.is_empty())
+        );
         assert!(session.sim().violations().is_empty() && !Flaw::UNSAFE.into_iter().any(|it| ever_holds(it, trial)));
     }
 }

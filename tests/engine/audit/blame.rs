@@ -162,7 +162,7 @@ impl Experiment<'_> {
         let (sim, args) = (session.sim(), &self.blame["effect"]["args"]);
         let became = |test: &dyn Fn(ReplicaId, RoleKind, bool) -> bool| {
             session.marks().iter().filter(|it| it.step > self.start.position()).any(|mark| {
-                matches!(mark.what, MarkKind::Became { role, epoch } if test(mark.replica, role, u64::from(epoch) > number(&args["term"])))
+                matches!(mark.kind, MarkKind::Became { role, epoch } if test(mark.replica, role, u64::from(epoch) > number(&args["term"])))
             })
         };
         let has_entry = |log: &Log| {
@@ -184,7 +184,7 @@ impl Experiment<'_> {
             }
             "no_takeover" => !session.marks().iter().any(|mark| {
                 (mark.step > self.start.position() && mark.replica == node(&args["node"]))
-                    && matches!(mark.what, MarkKind::Became { role: RoleKind::Leader, .. })
+                    && matches!(mark.kind, MarkKind::Became { role: RoleKind::Leader, .. })
             }),
             "not_added" => args["nodes"].as_array().unwrap().iter().any(|added| !sim.voters().contains(node(added))),
             "loss" => {

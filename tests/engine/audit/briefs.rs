@@ -68,7 +68,7 @@ impl Claim<'_> {
 
     /// Whether the node's election timer was due, or was fired by hand.
     fn has_timed_out(&self) -> bool {
-        let is_fired = self.trace.iter().any(|it| match it.what {
+        let is_fired = self.trace.iter().any(|it| match it.kind {
             TraceEventKind::Fired { event: EventName::Timer { timer, .. } }
             | TraceEventKind::Command(Command::RunNow { event: EventName::Timer { timer, .. } })
             | TraceEventKind::Task { kind: TaskKind::Timer(timer), .. } => timer.kind == TimerKind::Election,
@@ -86,7 +86,7 @@ impl Claim<'_> {
     }
 
     fn sends(&self, verdict: Verdict) -> bool {
-        self.trace.iter().any(|event| match event.what {
+        self.trace.iter().any(|event| match event.kind {
             TraceEventKind::Sent { to, summary, .. } => {
                 (event.replica, to, summary.verdict) == (id(self.node(0)), id(self.node(1)), verdict)
             }
@@ -95,7 +95,7 @@ impl Claim<'_> {
     }
 
     fn receives(&self, verdict: Verdict) -> bool {
-        let is_delivered = self.trace.iter().any(|event| match event.what {
+        let is_delivered = self.trace.iter().any(|event| match event.kind {
             TraceEventKind::Delivered { from, summary, .. } => (from, summary.verdict) == (id(self.node(1)), verdict),
             _ => false,
         });

@@ -25,7 +25,7 @@ fn heading(session: &Session) -> String {
 fn audit_delivery(session: &Session, before: &Sim, node: u8, report: &mut Report) {
     let sim = session.sim();
     let steps_down = has_role(before, node, RoleKind::Leader) && !has_role(sim, node, RoleKind::Leader);
-    let vote = sim.last_step().iter().find_map(|event| match event.what {
+    let vote = sim.last_step().iter().find_map(|event| match event.kind {
         TraceEventKind::Sent { to, number, summary, .. } if summary.verdict == Verdict::Granted => Some((to, number)),
         _ => None,
     });

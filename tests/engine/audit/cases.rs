@@ -27,7 +27,7 @@ fn has_noted(session: &Session, code: &str) -> bool {
     session
         .last_step()
         .iter()
-        .any(|event| matches!(event.what, TraceEventKind::Note(note) if json!(note).to_string().contains(code)))
+        .any(|event| matches!(event.kind, TraceEventKind::Note(note) if json!(note).to_string().contains(code)))
 }
 
 fn time_out(session: &mut Session, node: u8) {
@@ -117,7 +117,7 @@ fn kraft_backoff() -> Session {
     let mut session = kraft(4, 3, json!({"auto_join": true}));
     session.reboot(3, true);
     let kind = Either::KRaft(MessageKind::ChangeVoters(ChangeKind::Remove));
-    let is_request = |it: &TraceEvent| matches!(it.what, TraceEventKind::Sent { summary, .. } if summary.kind == kind);
+    let is_request = |it: &TraceEvent| matches!(it.kind, TraceEventKind::Sent { summary, .. } if summary.kind == kind);
     let mut session = until(session, |session| session.last_step().iter().any(is_request));
     // Otherwise EndQuorumEpoch would start an election, which abandons the request.
     session.apply(json!({"set_cut": {"from": 2, "to": 1, "is_cut": true}}));

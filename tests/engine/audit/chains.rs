@@ -59,7 +59,7 @@ fn wins_if_played(sim: &Sim, id: ReplicaId) -> bool {
             break;
         }
         for event in sim.last_step().iter().filter(|it| it.replica == id) {
-            if let TraceEventKind::Note(note) = event.what
+            if let TraceEventKind::Note(note) = event.kind
                 && let Some(change) = note.role_change()
             {
                 return matches!(
@@ -117,11 +117,11 @@ impl Past {
                 || self.0[sent]
                     .1
                     .iter()
-                    .any(|it| matches!(it.what, TraceEventKind::Sent { to, number, .. } if is_it(it.replica, to, number))))
+                    .any(|it| matches!(it.kind, TraceEventKind::Sent { to, number, .. } if is_it(it.replica, to, number))))
             && self.0[delivered]
                 .1
                 .iter()
-                .any(|it| matches!(it.what, TraceEventKind::Delivered { from, number, .. } if is_it(from, it.replica, number)))
+                .any(|it| matches!(it.kind, TraceEventKind::Delivered { from, number, .. } if is_it(from, it.replica, number)))
     }
 
     fn check_obstacle(&self, args: &Value, step: usize) -> bool {
@@ -131,8 +131,8 @@ impl Past {
             |test: &dyn Fn(&Sim, ReplicaId) -> bool| from.iter().all(|id| period.iter().any(|it| test(&it.0, id)));
         let works = |kind| each(&|sim, id| sim.node_work(id, sim.now_us()).busy.is_some_and(|it| it.kind == kind));
         let lost = |wanted| {
-            let is_it = |event: &&TraceEvent| match event.what {
-                TraceEventKind::Sent { to: end, fate: outcome, .. } => {
+            let is_it = |event: &&TraceEvent| match event.kind {
+                TraceEventKind::Sent { to: end, outcome, .. } => {
                     outcome == wanted && to.iter().any(|it| it == end) && from.iter().any(|it| it == event.replica)
                 }
                 // A new wall drops the messages that are crossing it.
@@ -158,7 +158,7 @@ impl Past {
             "lost" => lost(SendOutcome::Lost) && number(&args["messages"]) > 0,
             "unsent" => {
                 let is_sent = |event: &TraceEvent| {
-                    matches!(event.what, TraceEventKind::Sent { to: end, .. }
+                    matches!(event.kind, TraceEventKind::Sent { to: end, .. }
                         if from.iter().eq([event.replica]) && to.iter().eq([end]))
                 };
                 !period[1..].iter().flat_map(|it| &it.1).any(is_sent) && !from.iter().any(|id| sim.is_paused(id))
@@ -176,7 +176,7 @@ impl Past {
     fn hides_end(&self, link: &Value, links: &[Value]) -> bool {
         let step_of = |link: &Value| usize::try_from(number(&link["step"])).unwrap();
         let (step, last) = (step_of(link), step_of(&links[links.len() - 1]));
-        let Some(TraceEventKind::Command(command)) = self.0[step].1.first().map(|event| event.what) else {
+        let Some(TraceEventKind::Command(command)) = self.0[step].1.first().map(|event| event.kind) else {
             return false;
         };
         let is_in_force = |sim: &Sim| match command {
@@ -203,7 +203,7 @@ impl Past {
             return false;
         };
         let is_sent = |event: &TraceEvent| {
-            matches!(event.what, TraceEventKind::Sent { to, number, .. }
+            matches!(event.kind, TraceEventKind::Sent { to, number, .. }
                 if to == node(&sent["to"]) && sent["number"] == number)
         };
         origin["code"] == "other"
@@ -229,7 +229,7 @@ impl Past {
         test: impl Fn(Traffic, Verdict, u64) -> bool,
     ) -> bool {
         self.events(step).filter(|it| it.replica == id).any(|it| {
-            matches!(it.what, TraceEventKind::Delivered { from: sender, summary, .. }
+            matches!(it.kind, TraceEventKind::Delivered { from: sender, summary, .. }
                 if sender == from && test(summary.traffic(), summary.verdict, summary.epoch.into()))
         })
     }
@@ -286,7 +286,7 @@ impl Past {
             let is_it = |note: raftwerk::raft::AnyNote| {
                 note.role_change().is_some_and(|it| (it.to, u64::from(it.epoch)) == (role, term()))
             };
-            trace.iter().any(|it| it.replica == id() && matches!(it.what, TraceEventKind::Note(note) if is_it(note)))
+            trace.iter().any(|it| it.replica == id() && matches!(it.kind, TraceEventKind::Note(note) if is_it(note)))
         };
         let last =
             |sim: &Sim, id| sim.log(id).map(|log| serde_json::json!({ "epoch": log.last().0, "end": log.last().1 }));
@@ -309,7 +309,7 @@ impl Past {
         };
         let has_sent = |test: &dyn Fn(ReplicaId, Verdict, u8) -> bool| {
             let is_it = |kind| matches!(kind, TraceEventKind::Sent { to, summary, .. } if test(to, summary.verdict, summary.entries));
-            trace.iter().any(|it| it.replica == id() && is_it(it.what))
+            trace.iter().any(|it| it.replica == id() && is_it(it.kind))
         };
         let says = |phrase| link["text"].as_str().unwrap().contains(phrase);
         // Only replication from the leader of a term that is not over can change a follower's log.
@@ -319,7 +319,7 @@ impl Past {
             let delivery = &self.0[usize::try_from(number(&message["delivered"])).unwrap()].1;
             message["from"] == *sender
                 && delivery.iter().any(|it| {
-                    matches!(it.what, TraceEventKind::Delivered { summary, .. } if summary.traffic() != Traffic::Votes
+                    matches!(it.kind, TraceEventKind::Delivered { summary, .. } if summary.traffic() != Traffic::Votes
                     && (accepts_old_terms || before.status(id()).is_some_and(|it| it.epoch <= summary.epoch))
                     && states().any(|sim| has_role(sim, node(sender), RoleKind::Leader, summary.epoch.into())))
                 })
@@ -329,7 +329,7 @@ impl Past {
         };
         let is_true = match link["code"].as_str().unwrap() {
             "sent" => {
-                let expected = (node(&args["to"]), Verdict::Asks, number(&args["entries"]));
+                let expected = (node(&args["to"]), Verdict::Request, number(&args["entries"]));
                 let end = number(&args["prev_log_index"]) + expected.2;
                 // A message that waits for a sync is sent in a later state than the one that it describes.
                 let fits = |sim: &Sim| commit(sim, id()) == number(&args["leader_commit"]);
@@ -364,7 +364,7 @@ impl Past {
             "elected" => {
                 let voters = nodes(&args["voters"]);
                 let has_granted = |voter| {
-                    self.events(step).any(|it| it.replica == id() && matches!(it.what, TraceEventKind::Delivered { from, summary, .. } if (from, summary.traffic(), summary.verdict) == (voter, Traffic::Votes, Verdict::Granted)))
+                    self.events(step).any(|it| it.replica == id() && matches!(it.kind, TraceEventKind::Delivered { from, summary, .. } if (from, summary.traffic(), summary.verdict) == (voter, Traffic::Votes, Verdict::Granted)))
                 };
                 let stale = &args["stale_vote"];
                 became(RoleKind::Leader)
@@ -429,7 +429,7 @@ impl Past {
             "fault" | "request" | "setting" => blame::has_factor(session, step as u64, args["kind"].as_str().unwrap()),
             "unheard" => self.check_obstacle(args, step),
             "requested_pre_votes" => trace.iter().any(|it| {
-                it.replica == id() && matches!(it.what, TraceEventKind::Note(note) if note.role_change().is_some_and(|it| it.to == RoleKind::Prospective))
+                it.replica == id() && matches!(it.kind, TraceEventKind::Note(note) if note.role_change().is_some_and(|it| it.to == RoleKind::Prospective))
             }),
             "waiting" => {
                 let (offset, voters) = (number(&entry["offset"]), nodes(&args["voters"]));
@@ -460,16 +460,16 @@ impl Past {
                 after.fault(id()).is_some() && states().any(has_led) && !has_led(before)
             }
             "other" if says("no longer blocked") => {
-                matches!(trace[0].what, TraceEventKind::Command(Command::SetCut { from, to, .. }) if !after.is_cut(from, to))
+                matches!(trace[0].kind, TraceEventKind::Command(Command::SetCut { from, to, .. }) if !after.is_cut(from, to))
             }
             "other" if !args["candidate"].is_null() => {
                 let candidate = node(&args["candidate"]);
-                let is_vote_request = |traffic, verdict, _| (traffic, verdict) == (Traffic::Votes, Verdict::Asks);
+                let is_vote_request = |traffic, verdict, _| (traffic, verdict) == (Traffic::Votes, Verdict::Request);
                 let is_refusal = |kind| matches!(kind, TraceEventKind::Note(note)
                     if note.ballot().is_some() && note.vote().is_none_or(|it| it == (candidate, false)));
                 link["messages"][0]["from"] == args["candidate"]
                     && self.has_received(id(), candidate, step, is_vote_request)
-                    && trace.iter().any(|it| it.replica == id() && is_refusal(it.what))
+                    && trace.iter().any(|it| it.replica == id() && is_refusal(it.kind))
             }
             "other" if says("receives its own") => link["messages"][0]["from"] == link["node"],
             "conceded" => {
@@ -477,7 +477,7 @@ impl Past {
                     .is_some_and(|it| matches!(it.from, Some(RoleKind::Prospective | RoleKind::Candidate))));
                 !seeks_votes(after)
                     && after.status(id()).is_some_and(|it| it.role != RoleKind::Leader)
-                    && trace.iter().any(|it| it.replica == id() && gives_up(it.what))
+                    && trace.iter().any(|it| it.replica == id() && gives_up(it.kind))
             }
             "defeated" => {
                 let role = if args["is_pre_vote"] == true { RoleKind::Prospective } else { RoleKind::Candidate };
@@ -492,16 +492,16 @@ impl Past {
                     || words(&headline).contains(&words(link["text"].as_str().unwrap()))
             }
             "other" if says("A client asks node") => {
-                matches!(trace[0].what, TraceEventKind::Command(Command::Ask { replica, .. }) if replica == id())
+                matches!(trace[0].kind, TraceEventKind::Command(Command::Ask { replica, .. }) if replica == id())
             }
             "other" if says("is asked to take a snapshot") => {
-                matches!(trace[0].what, TraceEventKind::Command(Command::TakeSnapshot { replica }) if replica == id())
+                matches!(trace[0].kind, TraceEventKind::Command(Command::TakeSnapshot { replica }) if replica == id())
             }
             "other" if says("Client ") && says(" timed out") => {
-                trace.iter().any(|it| matches!(it.what, TraceEventKind::Call(ClientNote::TimedOut { .. })))
+                trace.iter().any(|it| matches!(it.kind, TraceEventKind::Client(ClientNote::TimedOut { .. })))
             }
             "other" if says("Client ") && (says(" sends ") || says(" retries ")) => {
-                trace.iter().any(|it| matches!(it.what, TraceEventKind::Call(ClientNote::Asked { .. }) | TraceEventKind::Command(Command::ClientRequest { .. })))
+                trace.iter().any(|it| matches!(it.kind, TraceEventKind::Client(ClientNote::Asked { .. }) | TraceEventKind::Command(Command::ClientRequest { .. })))
             }
             "other" if says("restarts from its persistent state") => before.replica(id()).is_none(),
             "other" => return None,

@@ -96,10 +96,10 @@ fn variables(before: &Sim, after: &Sim, node: u8) -> Vec<Effect> {
 /// The requests and successful responses that nodes have sent. A rejection is accounted for by a ✗.
 fn messages(session: &Session) -> impl Iterator<Item = Effect> {
     let sent = session.last_step().iter().filter(|event| client_number(event.replica).is_none());
-    sent.filter_map(|event| match event.what {
+    sent.filter_map(|event| match event.kind {
         TraceEventKind::Sent { summary, .. } => match (summary.verdict, summary.kind.rpc()) {
             (Verdict::Refused, _) => None,
-            (Verdict::Asks, Some(rpc)) => Some(vec![format!("sends {rpc}"), format!("or {rpc} ")]),
+            (Verdict::Request, Some(rpc)) => Some(vec![format!("sends {rpc}"), format!("or {rpc} ")]),
             (_, Some(_)) => Some(effect(&["responds"])),
             (_, None) => Some(effect(&["responds to the client", "respond to the clients", "responds to the clients"])),
         },
@@ -136,7 +136,7 @@ pub fn audit(session: &Session, before: &Sim, rows: &[AppliedRule], report: &mut
     if session
         .last_step()
         .iter()
-        .any(|event| matches!(event.what, TraceEventKind::Command(Command::Edit { .. } | Command::NumberEntries)))
+        .any(|event| matches!(event.kind, TraceEventKind::Command(Command::Edit { .. } | Command::NumberEntries)))
     {
         return;
     }

@@ -205,7 +205,7 @@ fn runs_no_task(sim: &Sim, node: u8, duration: &str) -> bool {
         if disk_notes_of(later.last_step()).any(ends) && is_duration(duration, elapsed_us) {
             return true;
         }
-        if later.last_step().iter().any(|it| it.replica == id(node) && matches!(it.what, TraceEventKind::Task { .. })) {
+        if later.last_step().iter().any(|it| it.replica == id(node) && matches!(it.kind, TraceEventKind::Task { .. })) {
             return false;
         }
     }
@@ -238,7 +238,7 @@ pub fn audit_event(session: &Session, before: &Sim, report: &mut Report) {
     let sends = |node: u8| {
         sim.last_step()
             .iter()
-            .filter(move |it| it.replica == id(node) && matches!(it.what, TraceEventKind::Sent { .. }))
+            .filter(move |it| it.replica == id(node) && matches!(it.kind, TraceEventKind::Sent { .. }))
     };
     for sentence in text.split(". ").map(|it| it.trim_end_matches('.')) {
         let Some((index, parts)) =
@@ -252,10 +252,10 @@ pub fn audit_event(session: &Session, before: &Sim, report: &mut Report) {
             1 => {
                 let queued = |sim: &Sim| sim.raft_client(id(node)).map(|it| it.queue().len() + it.inbox_len());
                 let mut since_arrival =
-                    sim.last_step().iter().rev().take_while(|it| !matches!(it.what, TraceEventKind::Delivered { .. }));
+                    sim.last_step().iter().rev().take_while(|it| !matches!(it.kind, TraceEventKind::Delivered { .. }));
                 // A delivery by hand first runs the tasks that are due.
                 (queued(sim) > queued(before) || text.contains("delivered immediately"))
-                    && !since_arrival.any(|it| matches!(it.what, TraceEventKind::Task { .. }))
+                    && !since_arrival.any(|it| matches!(it.kind, TraceEventKind::Task { .. }))
             }
             2 => sends(node).count() >= numbers(&parts[1])[0],
             3 => {

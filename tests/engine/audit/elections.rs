@@ -173,7 +173,8 @@ fn is_worth_asking(sim: &Sim, voter: u8, candidate: u8) -> bool {
 fn favourable_event(sim: &Sim, candidate: u8, order: Order) -> Option<EventName> {
     let helps = |from, to, traffic, verdict| {
         traffic == Traffic::Votes
-            && (verdict == Verdict::Asks && from == id(candidate) || verdict == Verdict::Granted && to == id(candidate))
+            && (verdict == Verdict::Request && from == id(candidate)
+                || verdict == Verdict::Granted && to == id(candidate))
     };
     let first_term = if order == Order::CurrentOnly { term(sim, candidate) } else { 0 };
     let mut messages = sim.flights().filter(|(key, flight)| {
@@ -223,7 +224,7 @@ fn wins(sim: &Sim, candidate: u8, mut choose: impl FnMut(&Sim) -> Option<EventNa
             let has_counted = sim
                 .last_step()
                 .iter()
-                .any(|event| matches!(event.what, TraceEventKind::Note(note) if note.is_pre_vote()));
+                .any(|event| matches!(event.kind, TraceEventKind::Note(note) if note.is_pre_vote()));
             return Some(
                 has_role(&sim, candidate, RoleKind::Leader)
                     || is_pre_vote && has_counted && has_role(&sim, candidate, RoleKind::Candidate),
@@ -288,7 +289,7 @@ fn is_defeat_visible(sim: &Sim, candidate: u8) -> bool {
     let is_deciding = |voter: u8| {
         let has_message = sim.flights().any(|(key, flight)| {
             let summary = flight.message.summary();
-            let is_request = (key.from, key.to, summary.verdict) == (id(candidate), id(voter), Verdict::Asks);
+            let is_request = (key.from, key.to, summary.verdict) == (id(candidate), id(voter), Verdict::Request);
             summary.traffic() == Traffic::Votes && is_request
         });
         has_message && rival_vote(sim, voter, candidate).is_none()
@@ -445,7 +446,7 @@ fn audit_run(run: Run, report: &mut Report) {
     while session.position() < end && session.step_and_look() && session.sim().violations().is_empty() {
         let (before, sim) = (session.before().expect("it was kept"), session.sim());
         for event in sim.last_step() {
-            let TraceEventKind::Delivered { from, summary, is_wasted: false, .. } = event.what else { continue };
+            let TraceEventKind::Delivered { from, summary, is_wasted: false, .. } = event.kind else { continue };
             let round = rounds.entry(event.replica.0 + 1).or_default();
             let is_current = sim.status(event.replica).is_some_and(|it| it.epoch == summary.epoch);
             let counts_any_term = sim.settings().protocol.has_pre_vote()

@@ -66,7 +66,7 @@ fn next_winner(sim: &Sim, first: Option<u8>) -> Result<Option<(u8, u32)>, ()> {
     }
     let end_us = run.now_us() + 4 * run.settings().protocol.longest_timeout_us();
     loop {
-        let elected = run.last_step().iter().find_map(|event| match event.what {
+        let elected = run.last_step().iter().find_map(|event| match event.kind {
             TraceEventKind::Note(note) => {
                 note.role_change().filter(|it| it.to == RoleKind::Leader).map(|it| (event.replica.0 + 1, it.epoch))
             }
@@ -137,7 +137,7 @@ fn election_fault(session: &Session, node: u8, row: &Forecast, report: &mut Repo
             run.marks().iter().any(|mark| {
                 mark.step > session.position()
                     && mark.replica == id(node)
-                    && format!("{:?}", mark.what).contains("Leader")
+                    && format!("{:?}", mark.kind).contains("Leader")
             })
         };
         return (!played.is_some_and(|session| is_won(&session))).then_some("✓ cannot be played");

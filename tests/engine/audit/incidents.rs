@@ -130,7 +130,7 @@ pub fn incident(seed: u64) -> (Session, u64) {
     if random.below(3) == 0 {
         write(&mut session, 3);
         wait(&mut session, 1_000);
-        perform(&mut session, [Command::Ask { replica, ask: StateMachineRequest::Read { key: 0 } }, Command::Heal]);
+        perform(&mut session, [Command::Ask { replica, request: StateMachineRequest::Read { key: 0 } }, Command::Heal]);
         wait(&mut session, 2_000);
     }
     (session, harmless)

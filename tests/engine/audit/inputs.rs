@@ -36,10 +36,10 @@ fn handled_count(session: &Session, before: &Sim) -> Option<usize> {
     };
     let (after, trace) = (session.sim(), session.last_step());
     let arrivals = trace.iter().filter(|event| {
-        matches!(event.what, TraceEventKind::Delivered { summary, is_wasted: false, .. } if summary.kind.rpc().is_some())
+        matches!(event.kind, TraceEventKind::Delivered { summary, is_wasted: false, .. } if summary.kind.rpc().is_some())
     });
     let is_discarded = before.ids().any(|id| before.replica(id).is_some() && after.replica(id).is_none())
-        || trace.iter().any(|event| matches!(event.what, TraceEventKind::Command(Command::Cancel { .. })))
+        || trace.iter().any(|event| matches!(event.kind, TraceEventKind::Command(Command::Cancel { .. })))
         || disk_notes_of(trace).any(|(_, note)| matches!(note, DiskNote::QueueFull { .. }));
     (!is_discarded).then(|| queued(before) + arrivals.count() - queued(after))
 }
@@ -52,12 +52,12 @@ fn has_timed_out(input: &HandledInput) -> bool {
 fn audit_division(session: &Session, inputs: &[HandledInput], report: &mut Report) {
     let messages = inputs.iter().filter(|input| matches!(input.source, InputSource::Message(_))).count();
     let has_own_responses = |input: &HandledInput| {
-        input.after.last_step().iter().all(|event| match event.what {
+        input.after.last_step().iter().all(|event| match event.kind {
             TraceEventKind::Note(note) => {
                 note.vote().is_none_or(|(peer, _)| input.source == InputSource::Message(peer))
             }
             // Only a Fetch, a read or a voter change is answered later, unless the response waits for a disk.
-            TraceEventKind::Sent { to, summary, .. } if summary.verdict != Verdict::Asks => {
+            TraceEventKind::Sent { to, summary, .. } if summary.verdict != Verdict::Request => {
                 !matches!(summary.kind.rpc(), Some("AppendEntries" | "RequestVote" | "Vote" | "PreVote"))
                     || input.source == InputSource::Message(to)
                     || disk_notes_of(session.last_step())
@@ -86,7 +86,7 @@ fn audit_division(session: &Session, inputs: &[HandledInput], report: &mut Repor
         report.fault(session, format!("false: {claim}"), || format!("{:?}", session.last_step()));
     }
     let task_count =
-        |sim: &Sim| sim.last_step().iter().filter(|event| matches!(event.what, TraceEventKind::Task { .. })).count();
+        |sim: &Sim| sim.last_step().iter().filter(|event| matches!(event.kind, TraceEventKind::Task { .. })).count();
     let cases = [
         (TWO_MESSAGES, messages > 1),
         (TIMER_AND_MESSAGE, messages > 0 && inputs.iter().any(has_timed_out)),
@@ -124,7 +124,7 @@ pub fn audit(session: &Session, inputs: &[HandledInput], report: &mut Report) {
     let mut sentences = Vec::new();
     for input in inputs {
         let events = input.after.last_step();
-        let Some(note) = events.iter().find(|event| matches!(event.what, TraceEventKind::Note(_))) else { continue };
+        let Some(note) = events.iter().find(|event| matches!(event.kind, TraceEventKind::Note(_))) else { continue };
         let (node, is_own) = (note.replica.0 + 1, input.source == InputSource::Message(note.replica));
         let role_changes = notes_of(events).filter(|note| note.role_change().is_some()).count();
         if inputs.len() == 1 && role_changes == 0 && !is_own {

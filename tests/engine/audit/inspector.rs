@@ -61,10 +61,10 @@ fn expected(
     let peer = sim.replica(to)?.peers().and_then(|all| all.into_iter().find(|it| it.id == from));
     Some(match name {
         "term" | "epoch" => {
-            let is_current = (summary.verdict == Verdict::Asks).then_some(summary.epoch >= own.epoch);
+            let is_current = (summary.verdict == Verdict::Request).then_some(summary.epoch >= own.epoch);
             (vec![summary.epoch.into()], vec![own.epoch.into()], is_current)
         }
-        "vote" if summary.verdict == Verdict::Asks => {
+        "vote" if summary.verdict == Verdict::Request => {
             let is_new = summary.epoch > own.epoch;
             let shown = own
                 .voted
@@ -203,7 +203,7 @@ fn audit(
         let responds = |verdict| {
             after.last_step()
                 .iter()
-                .any(|it| matches!(it.what, TraceEventKind::Sent { to, summary, .. } if to == from && summary.verdict == verdict))
+                .any(|it| matches!(it.kind, TraceEventKind::Sent { to, summary, .. } if to == from && summary.verdict == verdict))
         };
         let has_failed = view.rows.iter().any(|row| row.passed == Some(false));
         let past =
@@ -231,7 +231,7 @@ fn audit(
                 "a rejection has a failed rule",
                 !responds(Verdict::Refused)
                     || view.rows.is_empty()
-                    || message.summary().verdict != Verdict::Asks
+                    || message.summary().verdict != Verdict::Request
                     || reaction.deciding_rule.as_ref().is_some_and(|it| it.passed == Some(false)),
             ),
             ("all changes are listed", lists_changes(&reaction.changes, [sim, delivered.sim()], to)),

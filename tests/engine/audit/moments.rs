@@ -19,7 +19,7 @@ pub fn moment(seed: u64, random: &mut Random) -> Session {
         _ => Session::from_run(disks::random(seed / 5, false)).unwrap(),
     };
     let campaigns =
-        session.marks().iter().filter(|it| matches!(it.what, MarkKind::Became { role: RoleKind::Candidate, .. }));
+        session.marks().iter().filter(|it| matches!(it.kind, MarkKind::Became { role: RoleKind::Candidate, .. }));
     let steps: Vec<u64> = campaigns.map(|mark| mark.step).chain([session.position()]).collect();
     session.seek((random.pick(&steps) + u64::from(random.below(5))).min(session.position()));
     session.forget_ahead();

@@ -64,7 +64,7 @@ impl Claim<'_> {
         let node = id(self.node(0));
         let mut role_changes = self.session.traces().flat_map(|(_, trace)| trace).filter(|event| {
             event.replica == node
-                && matches!(event.what, raftwerk::sim::TraceEventKind::Note(note) if note.role_change().is_some())
+                && matches!(event.kind, raftwerk::sim::TraceEventKind::Note(note) if note.role_change().is_some())
         });
         self.has_stepped_down() && role_changes.any(|event| format!("{event:?}").contains(cause))
     }
@@ -189,7 +189,7 @@ impl Claim<'_> {
         let start = start_of_news(self.session);
         let events = self.session.traces().filter(|&(position, _)| position >= start).flat_map(|(_, trace)| trace);
         let mut texts =
-            events.filter(|event| event.replica == id(self.node(0))).map(|event| format!("{:?}", event.what));
+            events.filter(|event| event.replica == id(self.node(0))).map(|event| format!("{:?}", event.kind));
         texts.any(|text| errors.iter().any(|error| text.contains(error)))
     }
 

@@ -200,7 +200,7 @@ fn stale_read(seed: u64) -> Session {
     }
     let _ = session.leader().map(|(replica, _)| session.act(Command::Append { replica, key: 0, value: 2, count: 1 }));
     session.run_ms(50);
-    let _ = session.act(Command::Ask { replica, ask: StateMachineRequest::Read { key: 0 } });
+    let _ = session.act(Command::Ask { replica, request: StateMachineRequest::Read { key: 0 } });
     session
 }
 
@@ -216,7 +216,7 @@ fn the_chain_of_a_stale_read_shows_the_interruptions_that_it_needed() {
 /// Whether an event handles several inputs, or a node's message to itself.
 fn is_unusual(trace: &[TraceEvent]) -> bool {
     inputs_of(trace).len() > 1
-        || trace.iter().any(|it| matches!(it.what, TraceEventKind::Delivered { from, .. } if from == it.replica))
+        || trace.iter().any(|it| matches!(it.kind, TraceEventKind::Delivered { from, .. } if from == it.replica))
 }
 
 #[test]
@@ -237,7 +237,7 @@ fn chains_explain_lost_elections_and_unusual_events_as_they_happen() {
             let mut notes = session
                 .last_step()
                 .iter()
-                .filter_map(|it| if let TraceEventKind::Note(note) = it.what { Some(json!(note)) } else { None });
+                .filter_map(|it| if let TraceEventKind::Note(note) = it.kind { Some(json!(note)) } else { None });
             let has_just_lost = notes.any(|it| it["became"]["cause"] == "majority_refused");
             let topic = if has_just_lost {
                 Some(Topic::Defeat)

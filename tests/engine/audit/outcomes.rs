@@ -28,7 +28,7 @@ const LONG_TERM: Exemption =
 
 /// The node that the last event has elected, and its term.
 fn elected(sim: &Sim) -> Option<(u8, u32)> {
-    sim.last_step().iter().find_map(|event| match event.what {
+    sim.last_step().iter().find_map(|event| match event.kind {
         TraceEventKind::Note(note) => {
             note.role_change().filter(|it| it.to == RoleKind::Leader).map(|it| (event.replica.0 + 1, it.epoch))
         }

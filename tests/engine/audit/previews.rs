@@ -31,7 +31,7 @@ impl Claim<'_> {
     fn sent(&self) -> impl Iterator<Item = Verdict> {
         let events = self.after.last_step().iter();
         events.filter_map(
-            |it| if let TraceEventKind::Sent { summary, .. } = it.what { Some(summary.verdict) } else { None },
+            |it| if let TraceEventKind::Sent { summary, .. } = it.kind { Some(summary.verdict) } else { None },
         )
     }
 

@@ -166,7 +166,7 @@ fn an_election_that_ends_in_its_first_event_is_not_announced() {
 fn second_vote(variant: Variant, events: u64) -> Session {
     let mut run = Run::of(Family::PAPER).resized(3);
     let ProtocolSettings::Classic(raft) = &mut run.protocol else { unreachable!("the run is one of Raft") };
-    raft.off.set_variant(variant, true);
+    raft.options.set_variant(variant, true);
     let mut session = Session::from_run(run).unwrap();
     let [first, second, voter] = [0, 1, 2].map(ReplicaId);
     for candidate in [first, second] {

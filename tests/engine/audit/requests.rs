@@ -67,7 +67,7 @@ impl Requests {
         let is_reset = |node| {
             sim.replica(node).is_none()
                 || sim.last_step().iter().any(
-                    |event| matches!(event.what, TraceEventKind::Command(Command::Edit { replica, .. }) if replica == node),
+                    |event| matches!(event.kind, TraceEventKind::Command(Command::Edit { replica, .. }) if replica == node),
                 )
         };
         self.dead_tickets.extend(sim.reads().iter().filter(|read| is_reset(read.node)).map(|read| read.ticket));

@@ -242,13 +242,13 @@ fn commit_facts(before: &Sim, after: &Sim) -> Vec<Fact> {
 fn message_facts(before: &Sim, after: &Sim) -> Vec<Fact> {
     let mut facts = Vec::new();
     for event in after.last_step() {
-        match event.what {
+        match event.kind {
             TraceEventKind::Note(note) if let Some(response) = note.answer() => {
                 facts.push(Fact::Responded { node: event.replica.0 + 1, response });
             }
             TraceEventKind::Sent { to, summary, .. }
-                if summary.kind.rpc() == Some("InstallSnapshot") && summary.verdict == Verdict::Asks
-                    || summary.kind.rpc() == Some("FetchSnapshot") && summary.verdict == Verdict::Plain =>
+                if summary.kind.rpc() == Some("InstallSnapshot") && summary.verdict == Verdict::Request
+                    || summary.kind.rpc() == Some("FetchSnapshot") && summary.verdict == Verdict::Acknowledged =>
             {
                 facts.push(Fact::SentSnapshot { node: event.replica.0 + 1, to: to.0 + 1 });
             }
@@ -269,7 +269,7 @@ fn message_facts(before: &Sim, after: &Sim) -> Vec<Fact> {
 
 fn facts_between(before: &Sim, after: &Sim) -> Vec<Fact> {
     let mut facts = Vec::from_iter((after.violations().len() > before.violations().len()).then_some(Fact::Violated));
-    let mut kinds = after.last_step().iter().map(|event| event.what);
+    let mut kinds = after.last_step().iter().map(|event| event.kind);
     if kinds.any(|kind| matches!(kind, TraceEventKind::Command(Command::Edit { .. } | Command::NumberEntries))) {
         return facts;
     }

@@ -43,7 +43,7 @@ impl Recorder {
 fn settings(seed: u64, random: &mut Random) -> Run {
     let mut run = random.cluster(seed).with_latest_behaviour();
     if let ProtocolSettings::Classic(raft) = &mut run.protocol {
-        raft.off.set_pipelining(random.below(2) == 0);
+        raft.options.set_pipelining(random.below(2) == 0);
         if random.below(8) == 0 {
             raft.reads = Reads::Local;
         }
@@ -56,7 +56,7 @@ fn command(sim: &Sim, random: &mut Random) -> Vec<Command> {
     let ids: Vec<ReplicaId> = sim.ids().collect();
     let any = random.pick(&ids);
     let replica = sim.leader().map_or(any, |(leader, _)| leader);
-    let change = |change, who| vec![Command::ChangeMembers { replica, how: change, who }];
+    let change = |change, who| vec![Command::ChangeMembers { replica, change, nodes: who }];
     match random.below(24) {
         0 => vec![
             Command::Crash { replica: any, keep_unflushed: false },
@@ -69,7 +69,7 @@ fn command(sim: &Sim, random: &mut Random) -> Vec<Command> {
         }
         5 => change(MemberChange::Remove, ReplicaSet::only(replica)),
         6..=8 => vec![Command::Append { replica, key: 0, value: sim.steps(), count: 1 }],
-        9 => vec![Command::Ask { replica, ask: StateMachineRequest::Read { key: 0 } }],
+        9 => vec![Command::Ask { replica, request: StateMachineRequest::Read { key: 0 } }],
         10 => vec![random.pick(&[Command::TakeSnapshot { replica }, Command::Resign { replica }])],
         _ => vec![random.command(sim)],
     }
@@ -115,7 +115,7 @@ fn changed_settings(variant: Option<Variant>, seed: u64, random: &mut Random) ->
     let mut run = draws.find(|it| it.protocol.family() == Family::PAPER).expect("a run of Raft");
     match (variant, &mut run.protocol) {
         (Some(variant), ProtocolSettings::Classic(raft)) => {
-            raft.off.set_variant(variant, true);
+            raft.options.set_variant(variant, true);
             if raft.reads == Reads::Lease && !variant.supports_leases() {
                 raft.reads = Reads::Index;
             }
@@ -123,7 +123,7 @@ fn changed_settings(variant: Option<Variant>, seed: u64, random: &mut Random) ->
         (None, ProtocolSettings::Classic(raft)) => {
             let [election, commit] = [(); 2].map(|()| 1 + u8::try_from(random.below(run.replicas.into())).unwrap());
             (raft.newcomers, raft.reads) = (ReplicaSet::default(), Reads::Index);
-            raft.off.set_quorum(Some(Quorum::new(election, commit)));
+            raft.options.set_quorum(Some(Quorum::new(election, commit)));
         }
         (_, ProtocolSettings::KRaft(_)) => unreachable!("the run is one of Raft"),
     }

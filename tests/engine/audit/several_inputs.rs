@@ -63,7 +63,7 @@ fn each_of_two_messages_is_told_with_its_own_sender() {
 #[test]
 fn an_acknowledgement_does_not_get_the_reason_of_a_rejection_in_the_same_event() {
     let session = open(STALE_REQUEST_AND_HEARTBEAT);
-    let responses = session.last_step().iter().filter_map(|event| match event.what {
+    let responses = session.last_step().iter().filter_map(|event| match event.kind {
         TraceEventKind::Sent { to, number, .. } => Some((event.replica, to, number)),
         _ => None,
     });

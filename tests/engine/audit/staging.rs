@@ -240,23 +240,23 @@ pub fn rest_of_the_paper(seed: u64) -> Run {
         let node = random.pick(&[1, 2, 3, 4, 5]);
         let leader = newest_leader(lecture.session.sim()).unwrap_or(node);
         let (replica, who) = (id(leader), ReplicaSet::only(id(node)));
-        let read = |node| Command::Ask { replica: id(node), ask: StateMachineRequest::Read { key: 0 } };
+        let read = |node| Command::Ask { replica: id(node), request: StateMachineRequest::Read { key: 0 } };
         if random.below(3) > 0 {
             lecture.write(value).deliver_all();
         }
         match random.below(12) {
             0 => lecture.act(read(leader)),
             1 => lecture.act(read(node)),
-            2 => lecture.act(Command::ChangeMembers { replica, how: MemberChange::Remove, who }),
+            2 => lecture.act(Command::ChangeMembers { replica, change: MemberChange::Remove, nodes: who }),
             3 => lecture.act(Command::ChangeMembers {
                 replica,
-                how: MemberChange::Remove,
-                who: ReplicaSet::only(replica),
+                change: MemberChange::Remove,
+                nodes: ReplicaSet::only(replica),
             }),
             4 => {
                 let how = random.pick(&[MemberChange::Add, MemberChange::Learn, MemberChange::Replace]);
                 let who = if how == MemberChange::Replace { ReplicaSet::first(3) } else { who };
-                lecture.act(Command::ChangeMembers { replica, how, who })
+                lecture.act(Command::ChangeMembers { replica, change: how, nodes: who })
             }
             5 | 6 => {
                 lecture.crash(node).write(value + 1).deliver_all().write(value + 2).deliver_all();
@@ -306,8 +306,8 @@ pub fn absences(seed: u64) -> Run {
         };
         let how = random.pick(&[MemberChange::Learn, MemberChange::Remove, MemberChange::Add]);
         match random.below(5) {
-            0 => lecture.act(Command::Ask { replica: id(node), ask: StateMachineRequest::Read { key: 0 } }),
-            1 => lecture.act(Command::ChangeMembers { replica, how, who: ReplicaSet::only(id(node)) }),
+            0 => lecture.act(Command::Ask { replica: id(node), request: StateMachineRequest::Read { key: 0 } }),
+            1 => lecture.act(Command::ChangeMembers { replica, change: how, nodes: ReplicaSet::only(id(node)) }),
             _ => lecture.write(value),
         };
         if random.below(3) > 0 {
@@ -337,13 +337,13 @@ pub fn refusals(seed: u64) -> Run {
     let (replica, spare) = (id(1), random.pick(&[2, 4, 4]));
     let mut lecture = Lecture::new(with_spare_node(random.pick(&Family::ALL), spare, seed), Pace::Button);
     lecture.time_out(1).deliver_all().write(1).deliver_all();
-    let add_spare = Command::ChangeMembers { replica, how: MemberChange::Add, who: ReplicaSet::only(id(spare)) };
+    let add_spare = Command::ChangeMembers { replica, change: MemberChange::Add, nodes: ReplicaSet::only(id(spare)) };
     match random.below(6) {
         0 => lecture
             .act(Command::Transfer { replica, to: Some(id(2)) })
             .drop_all()
             .act(Command::Append { replica, key: 0, value: 2, count: 1 })
-            .act(Command::Ask { replica, ask: StateMachineRequest::Read { key: 0 } }),
+            .act(Command::Ask { replica, request: StateMachineRequest::Read { key: 0 } }),
         1 => lecture.act(Command::TakeSnapshot { replica }).act(Command::TakeSnapshot { replica }),
         2 => lecture.act(add_spare).crash(spare),
         3 => lecture.time_out(spare),

@@ -247,7 +247,7 @@ struct Progress {
 impl Progress {
     fn within(session: &Session, timeouts: u64) -> Self {
         let since_us = session.playhead_us().saturating_sub(timeouts * session.base().protocol.longest_timeout_us());
-        let recent = || session.marks().iter().filter(|mark| mark.at_us >= since_us).map(|mark| mark.what);
+        let recent = || session.marks().iter().filter(|mark| mark.at_us >= since_us).map(|mark| mark.kind);
         Self {
             elections: recent().filter(|it| matches!(it, MarkKind::Became { role: RoleKind::Leader, .. })).count(),
             has_committed: recent().any(|it| matches!(it, MarkKind::Committed { .. })),
@@ -275,7 +275,7 @@ fn is_stalled(session: &Session) -> bool {
         .take_while(|it| {
             it.at_us + STALL_TIMEOUTS * sim.settings().protocol.longest_timeout_us() > session.playhead_us()
         })
-        .any(|it| matches!(it.what, MarkKind::Stopped | MarkKind::Became { role: RoleKind::Resigned, .. }));
+        .any(|it| matches!(it.kind, MarkKind::Stopped | MarkKind::Became { role: RoleKind::Resigned, .. }));
     progress.elections >= 6
         || has_work
             && !progress.has_committed

@@ -102,7 +102,7 @@ impl Claim<'_> {
         let node = id(self.node(0));
         let has_vote_coming = self.sim.flights().any(|(key, flight)| {
             let summary = flight.message.summary();
-            summary.traffic() == Traffic::Votes && key.to == node && summary.verdict != raftwerk::raft::Verdict::Asks
+            summary.traffic() == Traffic::Votes && key.to == node && summary.verdict != raftwerk::raft::Verdict::Request
         });
         has_role(self.sim, self.node(0), role) && !has_vote_coming
     }
@@ -299,7 +299,7 @@ pub fn is_result(clause: &str) -> bool {
 /// The phrases, one of which a step's name must have for a fact. Empty if the fact is no result by itself.
 fn phrases_for(fact: &Fact, sim: &Sim) -> Vec<String> {
     let has_write_action =
-        sim.last_step().iter().any(|event| matches!(event.what, TraceEventKind::Command(Command::Append { .. })));
+        sim.last_step().iter().any(|event| matches!(event.kind, TraceEventKind::Command(Command::Append { .. })));
     match fact {
         Fact::Won { node, .. } => vec![format!("Node {node} won")],
         Fact::SteppedDown { node, .. } => vec![format!("Node {node} stepped down"), format!("Node {node} resigned")],
@@ -403,7 +403,7 @@ fn phrases_so_far(session: &Session, results: &Results, report: &mut Report) -> 
                     || !requests.any(|it| {
                         it.is_doubtful
                             && (write.contains('+')
-                                || it.taken.len() > 1 && write.ends_with(&format!(" = {}", it.value)))
+                                || it.appended_at.len() > 1 && write.ends_with(&format!(" = {}", it.value)))
                     })
                 {
                     continue;
@@ -414,12 +414,12 @@ fn phrases_so_far(session: &Session, results: &Results, report: &mut Report) -> 
         });
     }
     for event in sim.last_step() {
-        match event.what {
-            TraceEventKind::Call(ClientNote::Heard { want: ClientOperation::Read, value, .. }) => {
+        match event.kind {
+            TraceEventKind::Client(ClientNote::Heard { operation: ClientOperation::Read, value, .. }) => {
                 needed.push(vec![value.map_or_else(|| "read with no value".into(), |_| "answered a read with".into())]);
             }
-            TraceEventKind::Command(Command::Ask { replica, ask: StateMachineRequest::Read { .. } })
-                if sim.last_step().iter().any(|event| matches!(event.what, TraceEventKind::Note(_)))
+            TraceEventKind::Command(Command::Ask { replica, request: StateMachineRequest::Read { .. } })
+                if sim.last_step().iter().any(|event| matches!(event.kind, TraceEventKind::Note(_)))
                     && sim.settings().protocol.answers_clients()
                     && !sim.has_unfinished_work(replica)
                     && !format!("{:?}", sim.last_step()).contains("Transferring") =>

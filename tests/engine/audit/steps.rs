@@ -30,10 +30,10 @@ fn describes(name: &str, input: &HandledInput) -> Option<bool> {
     let (node, is_from_peer) = (|| named(0), || named(0) != named(1) && input.source == InputSource::Message(named(1)));
     let (was, is) = (|| input.before.status(node()).expect("a node"), || sim.status(node()).expect("a node"));
     let answers = |verdict| is_from_peer() && may_have_answered(input, named(1), verdict);
-    let is_command = |command| sim.last_step().iter().any(|event| event.what == TraceEventKind::Command(command));
+    let is_command = |command| sim.last_step().iter().any(|event| event.kind == TraceEventKind::Command(command));
     let is_change = |how| {
         let who = (1..nodes.len()).map(named).collect();
-        is_command(Command::ChangeMembers { replica: node(), how, who })
+        is_command(Command::ChangeMembers { replica: node(), change: how, nodes: who })
     };
     let has_vote_of = || sim.votes(node()).is_some_and(|votes| votes.granted.contains(named(1)));
     Some(match kind.trim() {
@@ -74,7 +74,7 @@ fn describes(name: &str, input: &HandledInput) -> Option<bool> {
         "The network was partitioned" => sim.groups().last() > 0,
         "The network was healed" => sim.is_whole(),
         "The client sent a read to node N" => sim.last_step().iter().any(|event| {
-            matches!(event.what, TraceEventKind::Command(Command::Ask { replica, ask: StateMachineRequest::Read { .. } }) if replica == node())
+            matches!(event.kind, TraceEventKind::Command(Command::Ask { replica, request: StateMachineRequest::Read { .. } }) if replica == node())
         }),
         "Node N was asked to transfer its leadership" => is_command(Command::Transfer { replica: node(), to: None }),
         "Node N was asked to transfer its leadership to node N" => {
@@ -94,7 +94,7 @@ fn describes(name: &str, input: &HandledInput) -> Option<bool> {
 
 /// The verdict and the term of the message that has just arrived.
 fn received(input: &HandledInput) -> Option<(Verdict, u32)> {
-    input.after.last_step().iter().find_map(|event| match event.what {
+    input.after.last_step().iter().find_map(|event| match event.kind {
         TraceEventKind::Delivered { summary, .. } => Some((summary.verdict, summary.epoch)),
         _ => None,
     })
@@ -102,8 +102,8 @@ fn received(input: &HandledInput) -> Option<(Verdict, u32)> {
 
 /// A slow disk can hold the response back, so there may be none.
 fn may_have_answered(input: &HandledInput, peer: ReplicaId, verdict: Verdict) -> bool {
-    let responses = input.after.last_step().iter().filter_map(|event| match event.what {
-        TraceEventKind::Sent { to, summary, .. } if to == peer && summary.verdict != Verdict::Asks => {
+    let responses = input.after.last_step().iter().filter_map(|event| match event.kind {
+        TraceEventKind::Sent { to, summary, .. } if to == peer && summary.verdict != Verdict::Request => {
             Some(summary.verdict)
         }
         _ => None,
@@ -119,7 +119,7 @@ fn has_mismatch(input: &HandledInput) -> bool {
 fn is_delivered(input: &HandledInput, sender: ReplicaId, receiver: ReplicaId) -> bool {
     input.after.last_step().iter().any(|event| {
         event.replica == receiver
-            && matches!(event.what, TraceEventKind::Delivered { from, is_wasted: false, .. } if from == sender)
+            && matches!(event.kind, TraceEventKind::Delivered { from, is_wasted: false, .. } if from == sender)
     })
 }
 
@@ -139,7 +139,7 @@ fn every_event_has_a_specific_and_true_name() {
             let mut remaining = inputs.iter();
             let (names, has_wall_remark) = step_results::clauses(&event.name);
             let has_crossed = session.last_step().iter().any(|event| {
-                matches!(event.what, TraceEventKind::Delivered { from, .. } if inputs[0].before.is_blocked(from, event.replica))
+                matches!(event.kind, TraceEventKind::Delivered { from, .. } if inputs[0].before.is_blocked(from, event.replica))
             });
             if has_wall_remark && !has_crossed {
                 report.fault(&session, "no wall was crossed".into(), || event.name.clone());

@@ -73,7 +73,7 @@ fn the_new_behaviour_changes_no_run_without_a_lost_disk() {
     for seed in seeds(300).filter(|seed| seed % 2 == 1) {
         let scenario = Random::new(seed).cluster(seed);
         let ProtocolSettings::Classic(raft) = &scenario.protocol else { panic!("odd seeds run Raft") };
-        assert_eq!(raft.off.revision(), Revision::Original);
+        assert_eq!(raft.options.revision(), Revision::Original);
         let [old, new] = [scenario.clone(), scenario.with_latest_behaviour()].map(|scenario| {
             let mut run = RandomRun::starting_from(scenario);
             run.advance(3_000);

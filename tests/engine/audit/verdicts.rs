@@ -221,7 +221,7 @@ fn fits_state(it: &Values<'_>, states: [&Sim; 2]) -> bool {
     let acting = after
         .last_step()
         .iter()
-        .filter(|event| matches!(event.what, TraceEventKind::Task { .. } | TraceEventKind::Note(_)));
+        .filter(|event| matches!(event.kind, TraceEventKind::Task { .. } | TraceEventKind::Note(_)));
     let acting: Nodes = acting.map(|event| event.replica.0 + 1).collect();
     acting.is_empty() || !those(before, |node| acting.contains(&node) && fits(node)).is_empty()
 }
@@ -230,7 +230,7 @@ fn fits_state(it: &Values<'_>, states: [&Sim; 2]) -> bool {
 /// timeout is explained by an action that ends "with an error".
 fn rejection(session: &Session, rows: &[AppliedRule]) -> Option<String> {
     let reports_error = rows.iter().any(|row| rule_wording(row.rule).contains("with an error"));
-    session.last_step().iter().find_map(|event| match event.what {
+    session.last_step().iter().find_map(|event| match event.kind {
         TraceEventKind::Sent { summary, .. } if summary.verdict == Verdict::Refused && !reports_error => {
             Some(format!("{:?}", summary.kind))
         }
@@ -239,7 +239,7 @@ fn rejection(session: &Session, rows: &[AppliedRule]) -> Option<String> {
         TraceEventKind::Note(note) if note.ballot().is_some() && json!(note).get("ignored").is_some() => {
             Some("ignored".into())
         }
-        TraceEventKind::Note(note) if note.summary().theme == raftwerk::raft::NoteCategory::Voters => {
+        TraceEventKind::Note(note) if note.summary().category == raftwerk::raft::NoteCategory::Voters => {
             let why = json!(note).get("change_refused")?["why"].to_string();
             (!why.contains("timed_out") && !why.contains("not_leader")).then_some(why)
         }

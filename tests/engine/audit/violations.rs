@@ -91,7 +91,7 @@ impl Event<'_> {
 
     fn commits_on_minority(&self) -> bool {
         // A KRaft leader forgets its high watermark when it resigns, which it does on committing its own removal.
-        let announced = self.after.last_step().iter().filter_map(|event| match event.what {
+        let announced = self.after.last_step().iter().filter_map(|event| match event.kind {
             TraceEventKind::Note(note) => note.commit(),
             _ => None,
         });
@@ -122,7 +122,7 @@ impl Event<'_> {
         self.after
             .last_step()
             .iter()
-            .filter_map(|event| offset(event.what))
+            .filter_map(|event| offset(event.kind))
             .any(|offset| offset < self.past.highest_commit)
     }
 }

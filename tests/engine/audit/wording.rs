@@ -40,7 +40,7 @@ pub fn audit_event(session: &Session, report: &mut Report) {
     let (trace, step) = (session.last_step(), session.position());
     let is_forced = trace
         .iter()
-        .any(|it| matches!(it.what, TraceEventKind::Command(Command::RunNow { event: EventName::Timer { .. } })));
+        .any(|it| matches!(it.kind, TraceEventKind::Command(Command::RunNow { event: EventName::Timer { .. } })));
     let protocol = describe_last_event(session).plain(&[]);
     if let Some((event, reason)) = protocol.split_once(" Event ").and_then(|(_, it)| it.split_once(": ")) {
         let (_, events) = session.traces().find(|it| it.0.to_string() == event).expect("a recent event");
@@ -54,14 +54,14 @@ pub fn audit_event(session: &Session, report: &mut Report) {
     }
     for input in inputs_of(trace) {
         for event in &input.events {
-            let TraceEventKind::Note(note) = event.what else { continue };
+            let TraceEventKind::Note(note) = event.kind else { continue };
             texts.push((
                 "a note",
                 wording::phrases(session).in_step(&input.events).note(event.replica, &note).plain(&[]),
             ));
         }
     }
-    let is_by_hand = trace.iter().any(|it| matches!(it.what, TraceEventKind::Command(Command::RunNow { .. })));
+    let is_by_hand = trace.iter().any(|it| matches!(it.kind, TraceEventKind::Command(Command::RunNow { .. })));
     for (field, text) in texts {
         audit_text(session, field, &text, report);
         let expiry = [

@@ -84,12 +84,12 @@ fn outcome(topic: Topic, session: &Session) -> Option<String> {
         // A disturbance is not harmless if it causes another election, even if the same node wins again.
         Topic::Leader => {
             let wins =
-                session.marks().iter().filter(|it| matches!(it.what, MarkKind::Became { role: RoleKind::Leader, .. }));
+                session.marks().iter().filter(|it| matches!(it.kind, MarkKind::Became { role: RoleKind::Leader, .. }));
             sim.leader().filter(|it| it.0 != LEADER).map(|it| format!("{} after {} wins", it.0, wins.count()))
         }
         Topic::Loss => (!has(1) && has(2)).then(String::new),
         Topic::StepDown => roles
-            .any(|it| matches!(it.what, MarkKind::Became { role, .. } if role != RoleKind::Leader))
+            .any(|it| matches!(it.kind, MarkKind::Became { role, .. } if role != RoleKind::Leader))
             .then(String::new),
         Topic::Stall => (!has(1)).then(String::new),
         _ => sim.violations().first().map(|_| String::new()),

@@ -179,7 +179,7 @@ fn an_entry_of_an_earlier_term_commits_only_with_a_newer_one() {
         assert!(!chain.contains("required") && !chain.contains("in flight"), "{chain}");
         session.step();
     }
-    session.act(Command::Ask { replica: LEADER, ask: StateMachineRequest::Register }).unwrap();
+    session.act(Command::Ask { replica: LEADER, request: StateMachineRequest::Register }).unwrap();
     session.run_ms(1_000);
     check(&session, Some(Topic::Commit), &[], &["its own entry from term 2, and with it x = 1"]);
 }

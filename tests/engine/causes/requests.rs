@@ -16,9 +16,12 @@ const LEADER: ReplicaId = ReplicaId(0);
 
 /// Each kind of request that a protocol has, with the nodes that it cannot do without. Nodes 1 to 3 are the voters.
 fn requests(family: Family) -> Vec<(Command, Topic, &'static [u8])> {
-    let change =
-        |how, node: u8| Command::ChangeMembers { replica: LEADER, how, who: ReplicaSet::only(ReplicaId(node - 1)) };
-    let read = |node: u8| Command::Ask { replica: ReplicaId(node - 1), ask: StateMachineRequest::Read { key: 0 } };
+    let change = |how, node: u8| Command::ChangeMembers {
+        replica: LEADER,
+        change: how,
+        nodes: ReplicaSet::only(ReplicaId(node - 1)),
+    };
+    let read = |node: u8| Command::Ask { replica: ReplicaId(node - 1), request: StateMachineRequest::Read { key: 0 } };
     let mut requests: Vec<(_, _, &[u8])> = vec![
         (Command::Append { replica: LEADER, key: 0, value: 2, count: 1 }, Topic::Uncommitted, &[2, 3]),
         (change(MemberChange::Remove, 3), Topic::Request, &[2]),

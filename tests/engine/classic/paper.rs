@@ -400,8 +400,8 @@ fn a_client_is_redirected_to_the_leader_and_acknowledged_once_its_command_is_com
     session.act(Command::ClientRequest { client: 0, key: 1, value: 42 }).expect("it is idle");
     for _ in 0..400 {
         session.step();
-        notes.extend(session.last_step().iter().filter_map(|event| match event.what {
-            TraceEventKind::Call(note) => Some(note),
+        notes.extend(session.last_step().iter().filter_map(|event| match event.kind {
+            TraceEventKind::Client(note) => Some(note),
             _ => None,
         }));
     }
@@ -421,7 +421,7 @@ fn a_node_shuts_down_immediately_and_rejects_a_request_to_resign() {
     let refused = session
         .last_step()
         .iter()
-        .any(|event| matches!(event.what, TraceEventKind::Refused(RequestError::NoSuchThing)));
+        .any(|event| matches!(event.kind, TraceEventKind::Refused(RequestError::NoSuchThing)));
     assert!(refused, "nobody can be asked to resign");
 }
 

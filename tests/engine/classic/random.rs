@@ -74,7 +74,7 @@ impl Trial {
         );
         scenario.title = format!("random {seed}");
         scenario.links = ROUGH;
-        scenario.client = ClientSettings { form: mode, ..ClientSettings::default() };
+        scenario.client = ClientSettings { mode, ..ClientSettings::default() };
         let sim = Session::from_run(scenario.clone()).expect("a valid run").sim().clone();
         let mut run = Self {
             scenario,
@@ -139,7 +139,7 @@ impl Trial {
             self.fail(&format!("{violation:?}"));
         }
         for event in self.sim.last_step() {
-            if let TraceEventKind::Delivered { from, number, .. } = event.what {
+            if let TraceEventKind::Delivered { from, number, .. } = event.kind {
                 let highest = self.delivered.entry((from, event.replica)).or_default();
                 self.has_overtaken = number < *highest;
                 *highest = number.max(*highest);
@@ -148,7 +148,7 @@ impl Trial {
         let mut seen: Vec<&'static str> = Vec::new();
         let mut told = Vec::new();
         for event in self.sim.last_step() {
-            match event.what {
+            match event.kind {
                 TraceEventKind::Note(Either::Classic(note)) => seen.extend(match note {
                     Note::Became { to: RoleKind::Leader, .. } => Some("elections"),
                     Note::Became { to: RoleKind::Prospective, .. } => Some("pre-votes"),
@@ -168,9 +168,9 @@ impl Trial {
                     Note::Stale { .. } => Some("old leaders heard"),
                     _ => None,
                 }),
-                TraceEventKind::Sent { fate: SendOutcome::Lost, .. } => seen.push("lost messages"),
-                TraceEventKind::Sent { fate: SendOutcome::Cut, .. } => seen.push("cut messages"),
-                TraceEventKind::Sent { fate: SendOutcome::FliesTwice, .. } => seen.push("doubled messages"),
+                TraceEventKind::Sent { outcome: SendOutcome::Lost, .. } => seen.push("lost messages"),
+                TraceEventKind::Sent { outcome: SendOutcome::Cut, .. } => seen.push("cut messages"),
+                TraceEventKind::Sent { outcome: SendOutcome::Duplicated, .. } => seen.push("doubled messages"),
                 TraceEventKind::Delivered { .. } if self.has_overtaken => {
                     seen.push("overtaken messages");
                 }
@@ -179,7 +179,7 @@ impl Trial {
                 {
                     seen.push("heartbeats");
                 }
-                TraceEventKind::Call(
+                TraceEventKind::Client(
                     ClientNote::Acknowledged { number, offset } | ClientNote::AcknowledgedLate { number, offset },
                 ) => {
                     told.push((event.replica, number, offset));

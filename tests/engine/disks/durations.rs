@@ -51,7 +51,7 @@ fn commit_latency_follows_from_sync_time_and_link_delay() {
         );
         for (family, mode) in Family::ALL.into_iter().flat_map(|family| MODES.map(|mode| (family, mode))) {
             let mut run = production(family, replicas, seed, link_us);
-            (run.extensions.disk.durations, run.client.form) = (syncing(sync_us, mode), form);
+            (run.extensions.disk.durations, run.client.mode) = (syncing(sync_us, mode), form);
             let mut session = settled(run);
             let (sync, link) = (u64::from(sync_us), u64::from(link_us));
             let expected_us = match (replicas, family, mode) {
@@ -219,7 +219,7 @@ fn a_full_queue_drops_and_reports_further_messages_and_the_node_recovers() {
         MODES.into_iter().flat_map(|mode| [(mode, ExecutorMode::SeparateEvents), (mode, ExecutorMode::OnePoll)])
     {
         let mut run = production(Family::Classic, 3, 1, 2_000);
-        run.client.form = form;
+        run.client.mode = form;
         let mut session = settled(run);
         // Node 3 must persist a new term, so in the background it withholds every response.
         session.act_all(&[set_durations(2, syncing(0, mode)), stall(2, 150_000_000)]).unwrap();

@@ -70,7 +70,7 @@ fn slow_background_writes_delay_commits_but_keep_the_leader() {
         assert_eq!(committed(&session), end);
         wait_s(&mut session, 2);
         assert_eq!((session.leader(), committed(&session)), (leader, end + 1));
-        assert!(!session.marks()[marks..].iter().any(|mark| matches!(mark.what, MarkKind::Became { .. })));
+        assert!(!session.marks()[marks..].iter().any(|mark| matches!(mark.kind, MarkKind::Became { .. })));
     }
 }
 

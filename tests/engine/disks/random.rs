@@ -90,7 +90,7 @@ fn promise(from: ReplicaId, to: ReplicaId, message: &AnyMessage) -> Option<(u32,
         },
         Either::KRaft(message) => match message.body {
             Body::VoteRequest { epoch, .. } | Body::BeginQuorumEpochRequest { epoch, .. } => (unsigned(epoch), None, 0),
-            Body::VoteResponse { answer: header, .. } => (unsigned(header.epoch), None, 0),
+            Body::VoteResponse { header, .. } => (unsigned(header.epoch), None, 0),
             Body::FetchRequest { epoch, offset, .. } => (unsigned(epoch), None, offset.unsigned_abs()),
             _ => return None,
         },
@@ -103,7 +103,7 @@ fn a_power_failure_right_after_a_message_is_sent_keeps_what_it_depends_on() {
     for seed in seeds(300) {
         play(seed, 1_000, |sim| {
             for event in sim.last_step() {
-                let TraceEventKind::Sent { to, number, .. } = event.what else { continue };
+                let TraceEventKind::Sent { to, number, .. } = event.kind else { continue };
                 let from = event.replica;
                 let mut flights = sim.flights().filter(|(key, _)| (key.from, key.to, key.number) == (from, to, number));
                 let Some(NetworkMessage::Peer(message)) = flights.next().map(|(_, flight)| &flight.message) else {

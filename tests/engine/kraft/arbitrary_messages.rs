@@ -55,15 +55,15 @@ fn response() -> impl Strategy<Value = Body> {
     let common = common.prop_map(|(error, leader, epoch)| ResponseHeader { error, leader, epoch });
     (common, 0..4_u8, any::<bool>(), offset(), 0..12_u32, 0..12_u64).prop_map(
         |(header, kind, granted, high_watermark, epoch, end_offset)| match kind {
-            0 => Body::VoteResponse { answer: header, granted },
-            1 => Body::BeginQuorumEpochResponse { answer: header },
-            2 => Body::EndQuorumEpochResponse { answer: header },
+            0 => Body::VoteResponse { header, granted },
+            1 => Body::BeginQuorumEpochResponse { header },
+            2 => Body::EndQuorumEpochResponse { header },
             _ if granted => Body::FetchResponse {
-                answer: header,
+                header,
                 high_watermark,
                 outcome: FetchOutcome::Diverging(EpochEnd { epoch, end_offset }),
             },
-            _ => Body::FetchResponse { answer: header, high_watermark, outcome: FetchOutcome::Records(None) },
+            _ => Body::FetchResponse { header, high_watermark, outcome: FetchOutcome::Records(None) },
         },
     )
 }
@@ -168,7 +168,7 @@ fn a_candidate_that_wins_during_its_shutdown_resigns_and_grants_no_vote() {
         let (voter, request) = node.take_sent().pop().unwrap();
         assert!(node.ask_now(UserRequest::Shutdown { timeout_us: 5_000_000 }).is_ok());
         let header = ResponseHeader { error: ErrorCode::None, leader: None, epoch: 5 };
-        node.answer(voter.0, &request, Body::VoteResponse { answer: header, granted: true });
+        node.answer(voter.0, &request, Body::VoteResponse { header, granted: true });
         assert_eq!((node.status().role, node.status().epoch), (RoleKind::Resigned, 5));
 
         let rival = Body::VoteRequest { epoch: 5, last_epoch: 4, last_offset: 9, pre_vote: false };

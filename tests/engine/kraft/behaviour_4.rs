@@ -53,7 +53,7 @@ fn append(local: &mut SingleNode) {
 }
 
 fn change(local: &mut SingleNode, change: MemberChange, node: u8) -> Result<(), TaskError> {
-    local.ask_now(UserRequest::ChangeMembers { how: change, who: ReplicaSet::only(ReplicaId(node)) })
+    local.ask_now(UserRequest::ChangeMembers { change, nodes: ReplicaSet::only(ReplicaId(node)) })
 }
 
 /// Adds an observer that has caught up.
@@ -239,7 +239,7 @@ fn a_failed_update_is_followed_by_a_bootstrap_fetch() {
         let update = last_request(&mut local);
         assert_eq!(update.summary().kind, UPDATE);
         let header = ResponseHeader { error: ErrorCode::RequestTimedOut, ..fine(4, Some(1)) };
-        local.answer(1, &update, Body::ChangeResponse { kind: ChangeKind::Update, answer: header });
+        local.answer(1, &update, Body::ChangeResponse { kind: ChangeKind::Update, header });
         sent(&mut local)
     };
     assert_eq!(both(VoterSource::Upgradable, voters(3), after_failure), [[(1, FETCH)], [(0, FETCH)]]);

@@ -29,7 +29,7 @@ fn a_restarted_leader_starts_resigned() {
         assert_eq!(refused, Err(TaskError::Refused(error)));
         let told = node.take_sent();
         assert!(matches!(told[0].1.body, Body::EndQuorumEpochRequest { epoch: 2, .. }));
-        node.reply(1, told[0].1.clone(), |header| Body::EndQuorumEpochResponse { answer: header });
+        node.reply(1, told[0].1.clone(), |header| Body::EndQuorumEpochResponse { header });
         node.sleep(6_000);
         assert_eq!(node.take_sent().len(), 0, "not again once it is acknowledged");
         let body = node.request(1, vote(2, (0, 0)));
@@ -77,7 +77,7 @@ fn successors_back_off_according_to_their_rank() {
         // After the request timeout, EndQuorumEpoch is resent only to the voter that did not respond.
         let mut node = started(Given::voter(3, mode).stored(2, Some(0), None));
         let told = node.take_sent();
-        node.reply(1, told[0].1.clone(), |header| Body::EndQuorumEpochResponse { answer: header });
+        node.reply(1, told[0].1.clone(), |header| Body::EndQuorumEpochResponse { header });
         node.sleep(5_000);
         assert_eq!(node.asked(|body| matches!(body, Body::EndQuorumEpochRequest { .. })), [2]);
         // A leader and a candidate fence an EndQuorumEpoch from an earlier epoch.
@@ -170,7 +170,7 @@ fn diverging_logs_are_truncated_at_the_end_of_the_common_epoch() {
         let mut node = started(Given::voter(2, mode).batches(3, &[2, 1]).stored(5, Some(1), None));
         let sent = node.take_sent();
         let outcome = FetchOutcome::Diverging(EpochEnd { epoch: 3, end_offset: 2 });
-        node.answer(1, &sent[0].1, Body::FetchResponse { answer: fine(5, Some(1)), high_watermark: -1, outcome });
+        node.answer(1, &sent[0].1, Body::FetchResponse { header: fine(5, Some(1)), high_watermark: -1, outcome });
         assert_eq!(node.replica().log().end_offset(), 2);
         let sent = node.take_sent();
         assert!(matches!(sent[0].1.body, Body::FetchRequest { offset: 2, last_epoch: 3, .. }), "{sent:?}");

@@ -136,7 +136,7 @@ fn a_former_leader_rejects_appends_and_sends_end_quorum_epoch() {
             ),
             "{told:?}"
         );
-        node.reply(1, told[0].1.clone(), |header| Body::EndQuorumEpochResponse { answer: header });
+        node.reply(1, told[0].1.clone(), |header| Body::EndQuorumEpochResponse { header });
         node.sleep_only(ET);
         assert!(node.poll());
         assert_eq!(at(&node), (RoleKind::Unattached, 3));
@@ -151,7 +151,7 @@ fn end_quorum_epoch_is_resent_only_to_a_voter_that_did_not_respond() {
         node.run();
         let told = node.take_sent();
         assert_eq!(told.len(), 2);
-        node.reply(1, told[0].1.clone(), |header| Body::EndQuorumEpochResponse { answer: header });
+        node.reply(1, told[0].1.clone(), |header| Body::EndQuorumEpochResponse { header });
         node.sleep(6_000);
         let again = node.take_sent();
         assert!(

@@ -329,7 +329,7 @@ fn a_truncation_below_the_high_watermark_is_a_fault() {
         node.answer(1, &sent[0].1, fetched(fine(5, Some(1)), 4, None));
         let sent = node.take_sent();
         let outcome = FetchOutcome::Diverging(EpochEnd { epoch: 3, end_offset: 2 });
-        node.answer(1, &sent[0].1, Body::FetchResponse { answer: fine(5, Some(1)), high_watermark: 4, outcome });
+        node.answer(1, &sent[0].1, Body::FetchResponse { header: fine(5, Some(1)), high_watermark: 4, outcome });
         let fault = node.failure().map(|failure| failure.fault);
         assert!(matches!(fault, Some(Fault::TruncationBelowHighWatermark { high_watermark: 4, .. })), "{fault:?}");
         assert!(!node.driver().is_running());

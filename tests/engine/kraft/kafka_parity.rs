@@ -30,7 +30,7 @@ fn candidate_4(mode: ExecutorMode) -> (SingleNode, Vec<(ReplicaId, raftwerk::raf
 }
 
 fn granted(epoch: i32) -> Body {
-    Body::VoteResponse { answer: fine(epoch, None), granted: true }
+    Body::VoteResponse { header: fine(epoch, None), granted: true }
 }
 
 fn append(node: &mut SingleNode, epoch: u32, count: u8) -> Result<(), TaskError> {
@@ -109,7 +109,7 @@ fn truncating_committed_records_is_a_fault_even_after_a_role_change() {
         let sent = node.take_sent();
         let (_, asks) = sent.iter().find(|(_, it)| matches!(it.body, Body::FetchRequest { .. })).expect("it fetches");
         let known = FetchOutcome::Diverging(EpochEnd { epoch: 1, end_offset: 1 });
-        node.answer(2, asks, Body::FetchResponse { answer: fine(3, Some(2)), high_watermark: -1, outcome: known });
+        node.answer(2, asks, Body::FetchResponse { header: fine(3, Some(2)), high_watermark: -1, outcome: known });
         let fault = Fault::TruncationBelowHighWatermark { offset: 1, high_watermark: 4 };
         assert_eq!(node.failure().map(|failure| failure.fault), Some(fault));
         assert_eq!(node.status().end_offset, 4);
@@ -185,7 +185,7 @@ fn a_leader_and_a_defeated_candidate_adopt_the_epoch_of_a_late_response() {
         let told = leader.take_sent();
         let (_, begin) = told.iter().find(|(to, _)| to.0 == 1).expect("it is told");
         leader.sleep(RT + 1);
-        leader.answer(1, begin, Body::BeginQuorumEpochResponse { answer: fenced(2) });
+        leader.answer(1, begin, Body::BeginQuorumEpochResponse { header: fenced(2) });
         assert_eq!((leader.role(), leader.status().epoch), (RoleKind::Unattached, 2));
 
         let mut lost = Given::voter(5, mode).part(9_999).stored(6, None, None).start();
@@ -196,12 +196,12 @@ fn a_leader_and_a_defeated_candidate_adopt_the_epoch_of_a_late_response() {
         lost.grant(2, &asked);
         let asked = lost.take_sent();
         for (to, message) in asked.iter().filter(|(to, _)| to.0 <= 3) {
-            lost.reply(to.0, message.clone(), |header| Body::VoteResponse { answer: header, granted: false });
+            lost.reply(to.0, message.clone(), |header| Body::VoteResponse { header, granted: false });
         }
         assert!(matches!(lost.replica().role(), Role::Candidate { is_lost: true, .. }));
         lost.sleep(RT + 1);
         let (_, last) = asked.iter().find(|(to, _)| to.0 == 4).expect("it was asked");
-        lost.answer(4, last, Body::VoteResponse { answer: fenced(9), granted: false });
+        lost.answer(4, last, Body::VoteResponse { header: fenced(9), granted: false });
         assert_eq!((lost.role(), lost.status().epoch), (RoleKind::Unattached, 9));
     }
 }
@@ -289,7 +289,7 @@ fn a_fetch_below_the_followers_previous_offset_is_reported() {
     session.act(Command::Restart { replica, is_wiped: true }).expect("it is down");
     let tells = |session: &Session| {
         let fell = |kind: TraceEventKind| matches!(kind, TraceEventKind::Note(Either::KRaft(Note::FellBack { from, .. })) if from == replica);
-        session.last_step().iter().any(|event| fell(event.what))
+        session.last_step().iter().any(|event| fell(event.kind))
     };
     until(&mut session, &tells);
 }

@@ -127,9 +127,9 @@ fn a_prospective_node_becomes_a_candidate_if_a_voter_does_not_support_pre_vote()
         let asked = node.take_sent();
         assert_eq!(asked.len(), 2);
         let unsupported = ResponseHeader { error: ErrorCode::UnsupportedVersion, ..fine(0, None) };
-        node.answer(1, &asked[0].1, Body::VoteResponse { answer: unsupported, granted: false });
+        node.answer(1, &asked[0].1, Body::VoteResponse { header: unsupported, granted: false });
         assert_eq!(at(&node), (RoleKind::Candidate, 6));
-        node.answer(2, &asked[1].1, Body::VoteResponse { answer: fine(5, None), granted: true });
+        node.answer(2, &asked[1].1, Body::VoteResponse { header: fine(5, None), granted: true });
         assert_eq!(at(&node), (RoleKind::Candidate, 6));
     }
 }
@@ -177,7 +177,7 @@ fn a_node_that_loses_a_pre_vote_with_a_known_leader_becomes_a_follower() {
 
         let (mut node, asked) = start();
         let fenced = ResponseHeader { error: ErrorCode::FencedLeaderEpoch, ..fine(6, Some(2)) };
-        node.answer(2, &asked[1].1, Body::VoteResponse { answer: fenced, granted: false });
+        node.answer(2, &asked[1].1, Body::VoteResponse { header: fenced, granted: false });
         assert_eq!((at(&node), node.status().leader), ((RoleKind::Follower, 6), Some(ReplicaId(2))));
     }
 }
@@ -207,7 +207,7 @@ fn a_node_follows_the_leader_named_in_a_granted_pre_vote() {
     for mode in FORMS {
         let mut node = prospective(2, mode);
         let asked = node.take_sent();
-        node.answer(1, &asked[0].1, Body::VoteResponse { answer: fine(5, Some(1)), granted: true });
+        node.answer(1, &asked[0].1, Body::VoteResponse { header: fine(5, Some(1)), granted: true });
         assert_eq!((at(&node), node.status().leader), ((RoleKind::Follower, 5), Some(ReplicaId(1))));
     }
 }

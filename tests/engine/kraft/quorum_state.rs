@@ -279,7 +279,7 @@ fn a_resigned_node_adopts_a_higher_epoch_and_fails_on_another_leader_of_its_epoc
         assert_eq!(at(&node), (RoleKind::Resigned, 5));
         let told = node.take_sent();
         let other = ResponseHeader { error: ErrorCode::None, ..fine(5, Some(0)) };
-        node.answer(1, &told[0].1, Body::EndQuorumEpochResponse { answer: other });
+        node.answer(1, &told[0].1, Body::EndQuorumEpochResponse { header: other });
         assert_eq!((at(&node), node.failure()), ((RoleKind::Resigned, 5), None));
         node.request_later(1, begin_quorum(5, 1));
         node.run();

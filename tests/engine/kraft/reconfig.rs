@@ -142,7 +142,7 @@ fn the_bootstrap_snapshot_is_not_fetched() {
     for mode in FORMS {
         let (mut node, asked) = follower(bootstrapped(2, 0, mode), 1);
         let outcome = FetchOutcome::Snapshot(EpochEnd::default());
-        node.answer(1, &asked, Body::FetchResponse { answer: fine(1, Some(1)), high_watermark: -1, outcome });
+        node.answer(1, &asked, Body::FetchResponse { header: fine(1, Some(1)), high_watermark: -1, outcome });
         assert!(matches!(node.take_sent()[..], [(_, KRaftMessage { body: Body::FetchRequest { .. }, .. })]));
     }
 }
@@ -417,7 +417,7 @@ fn a_follower_with_new_listeners_sends_its_leader_an_update() {
         node.answer(1, &fetch, fetched(fine(4, Some(1)), 0, None));
         let (_, update) = node.take_sent().pop().expect("it says that it has moved");
         assert!(matches!(update.body, Body::ChangeRequest(_)), "{update:?}");
-        node.answer(1, &update, Body::ChangeResponse { kind: ChangeKind::Update, answer: header });
+        node.answer(1, &update, Body::ChangeResponse { kind: ChangeKind::Update, header });
         assert_eq!((node.status().leader, node.status().epoch), (Some(ReplicaId(2)), 5));
         let next = node.take_sent();
         assert!(matches!(next[..], [(ReplicaId(2), KRaftMessage { body: Body::FetchRequest { epoch: 5, .. }, .. })]));
@@ -445,7 +445,7 @@ fn a_static_voter_sends_one_update_per_epoch() {
             let updates = follow(&mut node, 52_000);
             let [(ReplicaId(1), update)] = &updates[..] else { panic!("{updates:?}") };
             let header = ResponseHeader { error, ..fine(4, Some(1)) };
-            node.answer(1, update, Body::ChangeResponse { kind: ChangeKind::Update, answer: header });
+            node.answer(1, update, Body::ChangeResponse { kind: ChangeKind::Update, header });
             assert_eq!(follow(&mut node, 500_000).len(), 0, "not in this epoch");
             node.request_for(from_first(), 1, super::single_node::begin_quorum(5, 1));
             assert_eq!(follow(&mut node, 52_000).len(), 1, "the same leader in another epoch");
@@ -497,7 +497,7 @@ fn an_observer_joins_automatically_only_if_the_settings_allow_it() {
             }
             let [(ReplicaId(1), leaves)] = &others[..] else { panic!("{others:?}") };
             assert!(matches!(leaves.body, Body::ChangeRequest(Change::Remove { voter: ReplicaId(0), directory: 1 })));
-            let done = |kind| Body::ChangeResponse { kind, answer: fine(4, Some(1)) };
+            let done = |kind| Body::ChangeResponse { kind, header: fine(4, Some(1)) };
             node.answer(1, leaves, done(ChangeKind::Remove));
             let (_, fetch) = node.take_sent().pop().expect("it fetches");
             node.answer(1, &fetch, said(1, &[voters_record(&[1, 2], 0, 1)]));

@@ -244,7 +244,7 @@ fn a_diverging_follower_truncates_its_log_and_fetches_again() {
         let (_, fetch) = fetch_in_flight(&mut node);
         assert!(matches!(fetch.body, Body::FetchRequest { epoch: 5, offset: 3, last_epoch: 3, .. }));
         let outcome = FetchOutcome::Diverging(EpochEnd { epoch: 3, end_offset: 2 });
-        node.answer(1, &fetch, Body::FetchResponse { answer: fine(5, Some(1)), high_watermark: 1, outcome });
+        node.answer(1, &fetch, Body::FetchResponse { header: fine(5, Some(1)), high_watermark: 1, outcome });
         assert_eq!(node.status().end_offset, 2);
         let (_, fetch) = fetch_in_flight(&mut node);
         assert!(matches!(fetch.body, Body::FetchRequest { epoch: 5, offset: 2, last_epoch: 3, .. }));
@@ -355,7 +355,7 @@ fn begin_quorum_epoch_is_not_resent_to_a_voter_that_has_fetched() {
         node.win();
         let told = node.take_sent();
         assert!(matches!(told[..], [(ReplicaId(1), KRaftMessage { body: Body::BeginQuorumEpochRequest { .. }, .. })]));
-        node.reply(1, told[0].1.clone(), |header| Body::BeginQuorumEpochResponse { answer: header });
+        node.reply(1, told[0].1.clone(), |header| Body::BeginQuorumEpochResponse { header });
         node.sleep(20_000);
         node.request(1, fetch(1, 0, 0));
         node.sleep(5_000);
@@ -437,6 +437,6 @@ fn a_decreasing_high_watermark_is_a_fault() {
         let (_, fetch) = fetch_in_flight(&mut node);
         node.answer(1, &fetch, fetched(fine(5, Some(1)), 1, None));
         let fault = node.failure().map(|failure| failure.fault);
-        assert_eq!(fault, Some(Fault::HighWatermarkBack { from: 2, to: 1 }));
+        assert_eq!(fault, Some(Fault::HighWatermarkDecrease { from: 2, to: 1 }));
     }
 }

@@ -104,7 +104,7 @@ fn a_resigned_leader_sends_end_quorum_epoch_once_and_moves_to_the_next_epoch() {
         assert_eq!(leader.role(), RoleKind::Resigned);
         let told = leader.take_sent();
         assert!(told.len() == 1 && END(&told[0].1.body), "{told:?}");
-        leader.reply(1, told[0].1.clone(), |header| Body::EndQuorumEpochResponse { answer: header });
+        leader.reply(1, told[0].1.clone(), |header| Body::EndQuorumEpochResponse { header });
         leader.sleep(50);
         assert_eq!(leader.asked(END), [0; 0]);
         let refused = leader.request(1, fetch(1, 0, 0));

@@ -161,7 +161,7 @@ impl Given {
         let settings = ProtocolSettings::KRaft(settings);
         let (mut random, mut effects) = (Part(part), Effects::default());
         let mut env = Environment { settings: &settings, random: &mut random, effects: &mut effects };
-        let client = ClientSettings { form: mode, poll_state_max_age_ms: 0 };
+        let client = ClientSettings { mode, poll_state_max_age_ms: 0 };
         let clock = LocalClock::default();
         let client = RaftClient::new(ReplicaId(id), replicas, Either::KRaft(disk), executor, client, clock, &mut env);
         let mut driver = RaftClientDriver::new(client);
@@ -188,7 +188,7 @@ impl Given {
             let told = node.take_sent();
             assert_eq!(told.len(), voters.len() as usize - 1, "{told:?}");
             for (to, message) in told {
-                node.reply(to.0, message, |header| Body::BeginQuorumEpochResponse { answer: header });
+                node.reply(to.0, message, |header| Body::BeginQuorumEpochResponse { header });
             }
         }
         assert_eq!(node.role(), RoleKind::Leader);
@@ -403,7 +403,7 @@ impl SingleNode {
     pub fn answer_votes(&mut self, asked: &[(ReplicaId, KRaftMessage)], is_granted: bool) {
         for (to, message) in asked {
             if matches!(message.body, Body::VoteRequest { .. }) {
-                self.reply(to.0, message.clone(), |header| Body::VoteResponse { answer: header, granted: is_granted });
+                self.reply(to.0, message.clone(), |header| Body::VoteResponse { header, granted: is_granted });
             }
         }
     }
@@ -429,7 +429,7 @@ impl SingleNode {
     pub fn grant(&mut self, from: u8, asked: &[(ReplicaId, KRaftMessage)]) {
         for (to, message) in asked {
             if to.0 == from && matches!(message.body, Body::VoteRequest { .. }) {
-                self.reply(from, message.clone(), |header| Body::VoteResponse { answer: header, granted: true });
+                self.reply(from, message.clone(), |header| Body::VoteResponse { header, granted: true });
             }
         }
     }
@@ -463,12 +463,12 @@ impl SingleNode {
 
 /// The answer part of a response.
 pub fn answer(body: &Body) -> (ErrorCode, i32, Option<u8>) {
-    let (Body::VoteResponse { answer: header, .. }
-    | Body::BeginQuorumEpochResponse { answer: header }
-    | Body::EndQuorumEpochResponse { answer: header }
-    | Body::FetchResponse { answer: header, .. }
-    | Body::FetchSnapshotResponse { answer: header, .. }
-    | Body::ChangeResponse { answer: header, .. }) = body
+    let (Body::VoteResponse { header, .. }
+    | Body::BeginQuorumEpochResponse { header }
+    | Body::EndQuorumEpochResponse { header }
+    | Body::FetchResponse { header, .. }
+    | Body::FetchSnapshotResponse { header, .. }
+    | Body::ChangeResponse { header, .. }) = body
     else {
         panic!("not an answer: {body:?}");
     };
@@ -497,7 +497,7 @@ pub fn fine(epoch: i32, leader: Option<u8>) -> ResponseHeader {
 
 /// An answer to a fetch: the records of a log from an offset on, and the leader's high watermark.
 pub fn fetched(header: ResponseHeader, high_watermark: i64, records: Option<Records>) -> Body {
-    Body::FetchResponse { answer: header, high_watermark, outcome: FetchOutcome::Records(records) }
+    Body::FetchResponse { header, high_watermark, outcome: FetchOutcome::Records(records) }
 }
 
 /// Records as a leader's log gives them: `base` records of `before`, then runs of (epoch, how many) that are read.

@@ -114,7 +114,7 @@ fn downloading(mode: ExecutorMode) -> (SingleNode, KRaftMessage) {
     let (_, asked) = node.take_sent().pop().expect("it fetches");
     assert!(matches!(asked.body, Body::FetchRequest { .. }));
     let outcome = FetchOutcome::Snapshot(id(100, 1));
-    node.answer(1, &asked, Body::FetchResponse { answer: fine(1, Some(1)), high_watermark: 200, outcome });
+    node.answer(1, &asked, Body::FetchResponse { header: fine(1, Some(1)), high_watermark: 200, outcome });
     let (to, asked) = node.take_sent().pop().expect("it asks for the snapshot");
     assert_eq!(to, ReplicaId(1));
     assert!(
@@ -130,7 +130,7 @@ fn a_follower_returns_to_fetching_when_its_snapshot_is_not_found() {
         node.sleep(2_000);
         let mut gone = fine(1, Some(1));
         gone.error = ErrorCode::SnapshotNotFound;
-        node.answer(1, &asked, Body::FetchSnapshotResponse { answer: gone, position: 0, snapshot: None });
+        node.answer(1, &asked, Body::FetchSnapshotResponse { header: gone, position: 0, snapshot: None });
         assert_eq!(node.left_ms(raftwerk::raft::TimerKind::Fetch), Some(50_000), "the fetch timer begins anew");
         assert!(matches!(node.take_sent()[..], [(ReplicaId(1), KRaftMessage { body: Body::FetchRequest { .. }, .. })]));
     }
@@ -146,7 +146,7 @@ fn a_snapshot_arrives_in_chunks_and_fetching_resumes_after_it() {
             let Body::FetchSnapshotRequest { position, .. } = asked.body else { panic!("not a request for a piece") };
             assert_eq!(position, wanted);
             let piece = Some(Arc::clone(&snapshot));
-            node.answer(1, &asked, Body::FetchSnapshotResponse { answer: fine(1, Some(1)), position, snapshot: piece });
+            node.answer(1, &asked, Body::FetchSnapshotResponse { header: fine(1, Some(1)), position, snapshot: piece });
             asked = node.take_sent().pop().expect("it asks on").1;
         }
         assert!(matches!(asked.body, Body::FetchRequest { offset: 100, last_epoch: 1, high_watermark: 100, .. }));

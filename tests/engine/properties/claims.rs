@@ -89,9 +89,9 @@ impl Election {
             let summary = flight.message.summary();
             summary.traffic() == Traffic::Votes
                 && match summary.verdict {
-                    Verdict::Asks => requests && key.from == self.candidate,
+                    Verdict::Request => requests && key.from == self.candidate,
                     Verdict::Granted | Verdict::Refused => !requests && key.to == self.candidate,
-                    Verdict::Plain => false,
+                    Verdict::Acknowledged => false,
                 }
         });
         let mut keys: Vec<_> = flights.map(|(key, _)| key).collect();
@@ -105,7 +105,7 @@ impl Election {
                 Command::RunNow { event: EventName::from((key.from, key.to, key.number, key.is_copy)) },
             );
             for event in self.sim.last_step() {
-                if let TraceEventKind::Note(note) = event.what {
+                if let TraceEventKind::Note(note) = event.kind {
                     if let Some(change) = note.role_change().filter(|it| it.to == RoleKind::Leader && !requests) {
                         self.elected_in = Some(change.epoch);
                     }

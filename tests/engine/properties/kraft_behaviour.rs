@@ -95,7 +95,7 @@ fn an_observer_that_does_not_flush_cannot_become_a_voter() {
     let outcomes = both(3, json!({"observers": [3], "observers_flush": false}), |session| {
         session.change(2, "add", &[3]);
         let refuses = |it: &TraceEvent| {
-            matches!(it.what, TraceEventKind::Refused(RequestError::Change(ChangeError::DoesNotFlush)))
+            matches!(it.kind, TraceEventKind::Refused(RequestError::Change(ChangeError::DoesNotFlush)))
         };
         let is_refused = session.last_step().iter().any(refuses);
         session.run_ms(2_000);
@@ -109,7 +109,7 @@ fn the_old_key_of_a_wiped_voter_gets_begin_quorum_epoch() {
     let sent = both(3, json!({}), |session| {
         session.reboot(3, true);
         session.run_ms(3_000);
-        let announces = |it: &&TraceEvent| matches!(it.what, TraceEventKind::Sent { to, summary, .. } if to == id(3) && summary.traffic() == Traffic::Leading);
+        let announces = |it: &&TraceEvent| matches!(it.kind, TraceEventKind::Sent { to, summary, .. } if to == id(3) && summary.traffic() == Traffic::QuorumControl);
         session.run_ms(10_000).iter().filter(announces).count()
     });
     assert_eq!(sent, [0, 10]);
@@ -120,7 +120,7 @@ fn the_response_restarts_the_auto_join_period() {
     let [old, new] = both(3, json!({"auto_join": true}), |session| {
         session.reboot(3, true);
         let is_response =
-            |it: &TraceEvent| matches!(it.what, TraceEventKind::Note(Either::KRaft(Note::ChangeAnswered { .. })));
+            |it: &TraceEvent| matches!(it.kind, TraceEventKind::Note(Either::KRaft(Note::ChangeAnswered { .. })));
         while !session.last_step().iter().any(is_response) {
             session.step();
         }
@@ -168,7 +168,7 @@ fn a_change_that_timed_out_is_reported_as_in_force() {
     session.crash(1);
     session.crash(3);
     session.change(2, "remove", &[1]);
-    let note = session.run_ms(2_500).into_iter().find_map(|event| match event.what {
+    let note = session.run_ms(2_500).into_iter().find_map(|event| match event.kind {
         TraceEventKind::Note(note) if json!(note) == json!({"change_refused": {"why": "timed_out"}}) => Some(note),
         _ => None,
     });

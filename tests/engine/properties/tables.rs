@@ -195,7 +195,7 @@ fn a_wrong_next_index_is_corrected() {
             assert!(session.step() && session.position() < 200);
         }
         let rejected = session.sent().filter(
-            |it| matches!(it.what, TraceEventKind::Sent { summary, .. } if summary.verdict == Verdict::Refused),
+            |it| matches!(it.kind, TraceEventKind::Sent { summary, .. } if summary.verdict == Verdict::Refused),
         );
         // A heartbeat repeats one request during the longest search.
         assert_eq!(rejected.count(), rejections + usize::from(next == "9"));

@@ -66,7 +66,7 @@ fn apply_option(run: &mut Run, option: &str) {
         ("pre-vote", ProtocolSettings::Classic(raft)) => raft.rules.pre_vote = true,
         ("check-quorum", ProtocolSettings::Classic(raft)) => raft.rules.check_quorum = true,
         ("step-down-when-rejected", ProtocolSettings::Classic(raft)) => raft.refused = WhenRefused::StepsDown,
-        ("pipelining", ProtocolSettings::Classic(raft)) => raft.off.set_pipelining(true),
+        ("pipelining", ProtocolSettings::Classic(raft)) => raft.options.set_pipelining(true),
         ("term-hint", ProtocolSettings::Classic(raft)) => raft.backtracking = Backtracking::TermHint,
         ("two-sided-hint", ProtocolSettings::Classic(raft)) => raft.backtracking = Backtracking::TwoSidedHint,
         ("non-voters", ProtocolSettings::Classic(raft)) => raft.newcomers = parse_nodes(&run.names, value),
@@ -149,7 +149,7 @@ impl Runner {
             "set-voters" => {
                 let (leader, voters) = rest.split_once(' ').expect("a leader and the new voters");
                 let (replica, who) = (parse_node(names, leader), parse_nodes(names, voters));
-                Command::ChangeMembers { replica, how: MemberChange::Replace, who }
+                Command::ChangeMembers { replica, change: MemberChange::Replace, nodes: who }
             }
             "snapshot" => Command::TakeSnapshot { replica: node() },
             "deliver" => {

@@ -101,7 +101,7 @@ impl Recording {
         (raft.rules.pre_vote, raft.rules.check_quorum, raft.rules.no_op) = (draw(4) == 0, false, draw(2) == 0);
         (raft.snapshot_every, raft.snapshot_keep, raft.snapshot_chunks) = ([0, 0, 4][draw(3) as usize], 0, 1);
         raft.batch = [1, 3, 8][draw(3) as usize];
-        raft.off.set_pipelining(draw(2) == 0);
+        raft.options.set_pipelining(draw(2) == 0);
         assert!(change.is_empty() || run.protocol.apply_change(change), "{change}");
         let (omits_terms, sim) = (draw(4) == 0, Session::from_run(run).expect("valid settings").sim().clone());
         let lifetimes = sim.ids().map(|id| (-1.0, id, true)).collect();
@@ -181,7 +181,7 @@ impl Recording {
             }
         }
         for event in self.sim.last_step().to_vec() {
-            match event.what {
+            match event.kind {
                 TraceEventKind::Delivered { from, number, is_wasted, .. } => {
                     match self.flights.remove(&(from, event.replica, number)) {
                         Some(_) if is_wasted => {}

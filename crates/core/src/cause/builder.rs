@@ -40,7 +40,7 @@ pub(super) struct Builder<'a> {
 /// The node of an event, unless it concerns the whole cluster.
 fn event_node(trace: &[TraceEvent]) -> Option<ReplicaId> {
     let first_event = trace.first()?;
-    match first_event.what {
+    match first_event.kind {
         TraceEventKind::Command(command) => node_of(command),
         _ => Some(first_event.replica),
     }
@@ -50,7 +50,7 @@ fn event_node(trace: &[TraceEvent]) -> Option<ReplicaId> {
 /// preference, a failure, the user's action, a decision, and the step's trigger.
 #[must_use]
 pub fn main_input(trace: &[TraceEvent], sent_hop: Option<Hop>) -> Input {
-    let is_command = |event: &TraceEvent| match event.what {
+    let is_command = |event: &TraceEvent| match event.kind {
         TraceEventKind::Command(command) => !matches!(command, Command::RunNow { .. }),
         _ => false,
     };
@@ -63,14 +63,14 @@ pub fn main_input(trace: &[TraceEvent], sent_hop: Option<Hop>) -> Input {
 }
 
 fn sends(events: &[TraceEvent], hop: Hop) -> bool {
-    events.iter().any(|event| match event.what {
+    events.iter().any(|event| match event.kind {
         TraceEventKind::Sent { to, number, .. } => (to, number) == (hop.to, hop.number),
         _ => false,
     })
 }
 
 fn has_failed(input: &Input) -> bool {
-    input.events.iter().any(|event| matches!(event.what, TraceEventKind::Failed(..)))
+    input.events.iter().any(|event| matches!(event.kind, TraceEventKind::Failed(..)))
 }
 
 impl<'a> Builder<'a> {
@@ -203,9 +203,9 @@ impl<'a> Builder<'a> {
             self.journal.last_fact(step, &|_| true).is_some_and(|fact| fact.step == step && fact.input.is_some());
         // A node's message to itself gets a sentence that explains it, unless the step has something more important.
         let hop = hop.filter(|hop| hop.from != hop.to || is_routine && is_replication(hop.summary));
-        let event = hop
-            .filter(|hop| hop.from == hop.to)
-            .map_or(Event::Other, |hop| Event::FetchedFromItself { is_request: hop.summary.verdict == Verdict::Asks });
+        let event = hop.filter(|hop| hop.from == hop.to).map_or(Event::Other, |hop| Event::FetchedFromItself {
+            is_request: hop.summary.verdict == Verdict::Request,
+        });
         let link = self.add_link(step, node, event, weight);
         if is_new {
             link.sent_hop = sent_hop;
@@ -250,7 +250,7 @@ impl<'a> Builder<'a> {
         if !self.has_origin(hop) {
             return;
         }
-        if (hop.summary.traffic(), hop.summary.verdict) == (Traffic::Votes, Verdict::Asks)
+        if (hop.summary.traffic(), hop.summary.verdict) == (Traffic::Votes, Verdict::Request)
             && let Some(campaign) = self.campaign(Some(hop.from), hop.summary.epoch, hop.sent_step)
         {
             return self.add_campaign(campaign, DETAIL);

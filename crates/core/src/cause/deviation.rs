@@ -98,23 +98,23 @@ fn state_difference(standard_sim: &Sim, actual_sim: &Sim, id: ReplicaId) -> Opti
 /// The decisions, sent messages and refusals of the last step.
 fn effects(sim: &Sim) -> impl Iterator<Item = &TraceEvent> {
     sim.last_step().iter().filter(|event| {
-        matches!(event.what, TraceEventKind::Note(_) | TraceEventKind::Sent { .. } | TraceEventKind::Refused(_))
+        matches!(event.kind, TraceEventKind::Note(_) | TraceEventKind::Sent { .. } | TraceEventKind::Refused(_))
     })
 }
 
 /// The most informative difference between the last steps of the two clusters.
 fn difference(standard_sim: &Sim, actual_sim: &Sim) -> Option<Difference> {
     let client_answer =
-        |sim| effects(sim).find(|event| matches!(event.what, TraceEventKind::Note(note) if note.answer().is_some()));
+        |sim| effects(sim).find(|event| matches!(event.kind, TraceEventKind::Note(note) if note.answer().is_some()));
     if let (None, Some(event)) = (client_answer(standard_sim), client_answer(actual_sim)) {
         return Some(Difference::NoAnswer(event.replica));
     }
     // A node reports each decision as a *note*. Look for one that only the standard cluster has, other than a change of
     // role.
-    let decision_difference = effects(standard_sim).find_map(|event| match event.what {
+    let decision_difference = effects(standard_sim).find_map(|event| match event.kind {
         TraceEventKind::Refused(_) if !actual_sim.last_step().contains(event) => Some(Difference::Rejection(*event)),
         TraceEventKind::Note(note)
-            if note.summary().theme != NoteCategory::Role && !actual_sim.last_step().contains(event) =>
+            if note.summary().category != NoteCategory::Role && !actual_sim.last_step().contains(event) =>
         {
             Some(Difference::Decision(event.replica, note))
         }
@@ -124,13 +124,13 @@ fn difference(standard_sim: &Sim, actual_sim: &Sim) -> Option<Difference> {
     // If the decision is routine, or both runs make it with different values, a differing variable is more informative.
     let is_also_in_actual = |note: &AnyNote| {
         effects(actual_sim).any(
-            |event| matches!(event.what, TraceEventKind::Note(actual_note) if actual_note.summary() == note.summary()),
+            |event| matches!(event.kind, TraceEventKind::Note(actual_note) if actual_note.summary() == note.summary()),
         )
     };
-    let messages = |sim| effects(sim).filter(|event| !matches!(event.what, TraceEventKind::Note(_)));
+    let messages = |sim| effects(sim).filter(|event| !matches!(event.kind, TraceEventKind::Note(_)));
     match &decision_difference {
         Some(Difference::Decision(_, note))
-            if note.summary().theme == NoteCategory::Other || is_also_in_actual(note) =>
+            if note.summary().category == NoteCategory::Other || is_also_in_actual(note) =>
         {
             find_state_difference().or(decision_difference)
         }

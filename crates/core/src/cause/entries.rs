@@ -136,9 +136,9 @@ impl<'a> Builder<'a> {
                 .input
                 .as_ref()
                 .map_or_else(|| self.main_input(fact.step, None).events, |input| input.after.last_step().to_vec());
-            send_events.retain(|event| matches!(event.what, TraceEventKind::Sent { .. }));
-            let has_rejected = fact.message.is_some_and(|hop| hop.summary.verdict == Verdict::Asks)
-                && matches!(send_events[..], [event] if is_rejection(event.what));
+            send_events.retain(|event| matches!(event.kind, TraceEventKind::Sent { .. }));
+            let has_rejected = fact.message.is_some_and(|hop| hop.summary.verdict == Verdict::Request)
+                && matches!(send_events[..], [event] if is_rejection(event.kind));
             Event::LearnedCommit { entry, has_rejected, against: contradicted_entry }
         };
         self.add_fact(fact, event, weight);

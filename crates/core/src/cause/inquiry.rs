@@ -209,8 +209,8 @@ impl Inquiry {
     fn recency(&self, topic: Topic) -> Option<u64> {
         let (sim, position) = (self.session.sim(), self.session.position());
         let is_vote = |event: &TraceEvent| {
-            matches!(event.what, TraceEventKind::Note(note)
-                if matches!(note.summary().theme, NoteCategory::Vote | NoteCategory::VoteRefused))
+            matches!(event.kind, TraceEventKind::Note(note)
+                if matches!(note.summary().category, NoteCategory::Vote | NoteCategory::VoteRefused))
         };
         match topic {
             Topic::Violation => {
@@ -325,7 +325,7 @@ impl Inquiry {
                 // Follow two messages back, such as a response and its request.
                 builder.add_with_origins(Some(position).filter(|&step| step > 0)?, ESSENTIAL, 2);
                 let failures =
-                    self.session.last_step().iter().filter(|event| matches!(event.what, TraceEventKind::Failed(..)));
+                    self.session.last_step().iter().filter(|event| matches!(event.kind, TraceEventKind::Failed(..)));
                 failures.for_each(|event| builder.add_fatal_error(event.replica, position));
             }
         }

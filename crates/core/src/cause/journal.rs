@@ -169,7 +169,7 @@ struct Recorder {
 }
 
 pub(super) fn is_replication(message: MessageSummary<AnyKind>) -> bool {
-    matches!(message.traffic(), Traffic::Entries | Traffic::Quiet)
+    matches!(message.traffic(), Traffic::Entries | Traffic::Heartbeats)
 }
 
 /// Whether a message refuses a vote or a pre-vote.
@@ -182,7 +182,7 @@ fn is_from(hop: &Hop, source: InputSource) -> bool {
 }
 
 fn is_resignation(hop: &Hop) -> bool {
-    (hop.summary.traffic(), hop.summary.verdict) == (Traffic::Ending, Verdict::Asks)
+    (hop.summary.traffic(), hop.summary.verdict) == (Traffic::Resignation, Verdict::Request)
 }
 
 /// The stable code of the reason for a change of role, in either protocol.
@@ -226,14 +226,14 @@ impl Recorder {
     /// Records the step that `sim` has just taken. The first call only establishes the initial state.
     fn record_step(&mut self, session: &Session, sim: &Sim) {
         let (step, trace) = (sim.steps(), sim.last_step());
-        let is_action = trace.iter().any(|event| matches!(event.what, TraceEventKind::Command(_)));
+        let is_action = trace.iter().any(|event| matches!(event.kind, TraceEventKind::Command(_)));
         let is_first = self.nodes.is_empty();
         self.nodes.resize(sim.replicas().into(), NodeState::default());
         self.journal.times_us.push(sim.now_us());
         // A restart from a backup or with a truncated log can be impossible. That counts as a refusal too.
         let stays_down = |(_, note)| matches!(note, DiskNote::NoBackup | DiskNote::EntryNotInLog { .. });
         if is_action
-            && (matches!(trace.last().map(|event| event.what), Some(TraceEventKind::Refused(_)))
+            && (matches!(trace.last().map(|event| event.kind), Some(TraceEventKind::Refused(_)))
                 || disk_notes_of(trace).any(stays_down))
         {
             self.journal.refused_steps.push(step);
@@ -266,20 +266,20 @@ impl Recorder {
     /// Records one input of a step. `sim` is the cluster after it, with a trace of only that input.
     fn record_input(&mut self, sim: &Sim, source: InputSource, may_affect_any_node: bool) {
         let trace = sim.last_step();
-        let first_task = trace.iter().position(|event| matches!(event.what, TraceEventKind::Task { .. }));
+        let first_task = trace.iter().position(|event| matches!(event.kind, TraceEventKind::Task { .. }));
         self.message = None;
         for (index, event) in trace.iter().enumerate() {
             if first_task == Some(index) {
                 self.take_message(event.replica, source);
             }
-            self.record_event(sim, event.replica, event.what);
+            self.record_event(sim, event.replica, event.kind);
         }
         for id in sim.ids().filter(|&id| may_affect_any_node || trace.iter().any(|event| event.replica == id)) {
             self.record_state_changes(sim, id);
         }
         // An answer follows the commit that allows it.
         for event in trace {
-            if let TraceEventKind::Note(note) = event.what
+            if let TraceEventKind::Note(note) = event.kind
                 && let Some(ClientResponse::Done { offset, value }) = note.answer()
             {
                 self.record_read(sim, event.replica, offset, value);
@@ -311,7 +311,7 @@ impl Recorder {
                     matches!(timer.kind, TimerKind::Election | TimerKind::Fetch);
             }
             TraceEventKind::Command(
-                Command::Ask { ask: StateMachineRequest::Read { key }, .. } | Command::ClientRead { key, .. },
+                Command::Ask { request: StateMachineRequest::Read { key }, .. } | Command::ClientRead { key, .. },
             ) => {
                 self.read_keys.retain(|&other_key| other_key != key);
                 self.read_keys.push(key);
@@ -365,7 +365,7 @@ impl Recorder {
         } else if let Some((peer, true)) = note.vote().filter(|_| !note.is_pre_vote()) {
             // A granted vote is noted twice: by the voter, and by the candidate that counts it.
             let term = sim.status(id).map_or(term, |status| status.epoch);
-            let is_count = note.summary().theme == NoteCategory::Count;
+            let is_count = note.summary().category == NoteCategory::Count;
             let change = if is_count {
                 Change::Counted { voter: peer }
             } else {

@@ -113,7 +113,7 @@ impl Period {
     /// Ignores all lost messages but the candidate's requests for votes and the responses to them.
     pub fn only_votes(mut self) -> Self {
         self.lost_messages.retain(|(_, Hop { from, summary, .. })| {
-            summary.traffic() == Traffic::Votes && (*from == self.leader) == (summary.verdict == Verdict::Asks)
+            summary.traffic() == Traffic::Votes && (*from == self.leader) == (summary.verdict == Verdict::Request)
         });
         self
     }
@@ -294,8 +294,8 @@ impl Builder<'_> {
                 }
             }
             for event in sim.last_step() {
-                match event.what {
-                    TraceEventKind::Sent { to, number, fate: outcome, summary, .. } => {
+                match event.kind {
+                    TraceEventKind::Sent { to, number, outcome, summary, .. } => {
                         let hop =
                             Hop { from: event.replica, to, number, sent_step: step, delivered_step: step, summary };
                         sent_messages.push(hop);

@@ -87,7 +87,7 @@ impl Episode {
     fn has_effect(&self, session: &Session) -> bool {
         let (sim, marks) = (session.sim(), session.marks());
         let new_marks = &marks[marks.partition_point(|mark| mark.step <= self.start_session.position())..];
-        let mut role_changes = new_marks.iter().filter_map(|mark| match mark.what {
+        let mut role_changes = new_marks.iter().filter_map(|mark| match mark.kind {
             MarkKind::Became { role, epoch } => Some((mark.replica, role, epoch)),
             _ => None,
         });

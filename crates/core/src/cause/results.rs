@@ -73,14 +73,14 @@ impl Builder<'_> {
         let (client, mut attempt, mut doubtful_attempt) = (client_id(retry.client), None, None);
         self.session.visit_traces(step.saturating_sub(RETRY_EVENTS_MAX), step, &mut |position, trace| {
             for event in trace {
-                let TraceEventKind::Call(note) = event.what else { continue };
+                let TraceEventKind::Client(note) = event.kind else { continue };
                 let ends_in_doubt = match note {
                     ClientNote::Asked { number, to, .. } if (event.replica, number) == (client, retry.number) => {
                         attempt = Some((position, to));
                         false
                     }
                     ClientNote::TimedOut { number, .. } => (event.replica, number) == (client, retry.number),
-                    ClientNote::NoLonger { client, number } => (client, number) == (retry.client, retry.number),
+                    ClientNote::OutcomeUnknown { client, number } => (client, number) == (retry.client, retry.number),
                     _ => false,
                 };
                 if ends_in_doubt && doubtful_attempt.is_none() {

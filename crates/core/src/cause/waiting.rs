@@ -221,7 +221,7 @@ impl Builder<'_> {
             - 1;
         let voters = self.sim_after(attempt.step).votes(node)?.voters;
         let responders = self.journal.senders(node, &(attempt.step..end_step + 1), &|summary| {
-            summary.traffic() == Traffic::Votes && summary.verdict != Verdict::Asks
+            summary.traffic() == Traffic::Votes && summary.verdict != Verdict::Request
         });
         let (period, vote_timeout_us) =
             (self.period(node, attempt.step..end_step).only_votes(), self.session.base().protocol.vote_timeout_us());

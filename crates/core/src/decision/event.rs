@@ -45,7 +45,7 @@ pub(super) struct Event<'a> {
 impl<'a> Event<'a> {
     /// `None` if no node did anything.
     pub fn new(sim: &'a Sim, checks: &'a Checks) -> Option<Self> {
-        let first_note = sim.last_step().iter().find(|event| matches!(event.what, TraceEventKind::Note(_)))?;
+        let first_note = sim.last_step().iter().find(|event| matches!(event.kind, TraceEventKind::Note(_)))?;
         Some(Self { sim, checks, node: first_note.replica })
     }
 
@@ -130,7 +130,7 @@ impl<'a> Event<'a> {
         let check = self.checks.last_failed(&[RuleName::Consistency, RuleName::LeaderTerm, RuleName::CurrentEpoch])?;
         // KRaft also checks the epoch of a response, which it then merely ignores.
         let is_request = check.name != RuleName::CurrentEpoch
-            || self.notes().any(|note| note.summary().theme == NoteCategory::Refusal);
+            || self.notes().any(|note| note.summary().category == NoteCategory::Refusal);
         (is_request && is_enforced(&self.sim.settings().protocol, &check.recorded))
             .then(|| Finding::new(Outcome::RejectRequest, check))
     }

@@ -30,7 +30,7 @@ use event::{Event, Finding};
 pub fn leader_rejecting_change(sim: &Sim) -> Option<ReplicaId> {
     let is_rejection = |event: &&TraceEvent| {
         matches!(
-            event.what,
+            event.kind,
             TraceEventKind::Refused(RequestError::Change(ChangeError::Busy | ChangeError::LastNotCommitted))
         )
     };

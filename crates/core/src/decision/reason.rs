@@ -52,7 +52,7 @@ pub fn deciding_check(input: &HandledInput) -> Option<Check> {
     let protocol = &sim.settings().protocol;
     let mut events = sim.last_step().iter();
     let has_sent_rejection = events
-        .any(|event| matches!(event.what, TraceEventKind::Sent { summary, .. } if summary.verdict == Verdict::Refused));
+        .any(|event| matches!(event.kind, TraceEventKind::Sent { summary, .. } if summary.verdict == Verdict::Refused));
     let failed_check = checks.iter().find(|check| verdict(protocol, check) == Some(false));
     // A disabled rule can still apply in part. If the node sent a rejection although no enforced rule failed, look
     // among the rules that have an off switch.

@@ -34,7 +34,7 @@ fn has_accepted(sim: &Sim, node: ReplicaId) -> bool {
     let has_voted = notes_of(sim.last_step()).any(|note| note.ballot() == Some(Ballot::Granted));
     has_voted
         || sim.last_step().iter().any(|event| {
-            matches!(event.what, TraceEventKind::Sent { to, summary, .. }
+            matches!(event.kind, TraceEventKind::Sent { to, summary, .. }
             if event.replica == node && to.0 < sim.replicas() && summary.verdict == Verdict::Granted)
         })
 }
@@ -47,7 +47,7 @@ fn has_won(sim: &Sim) -> bool {
 }
 
 fn answers_client(sim: &Sim) -> bool {
-    sim.last_step().iter().any(|event| matches!(event.what, TraceEventKind::Note(note) if note.answer().is_some()))
+    sim.last_step().iter().any(|event| matches!(event.kind, TraceEventKind::Note(note) if note.answer().is_some()))
 }
 
 /// A difference only in the bookkeeping that a decision reports: the votes counted, or a follower's matchIndex or

@@ -88,7 +88,7 @@ fn after_blocks(session: &Session, key: TwinKey, block_count: u64) -> Option<Nod
     let own_marks = session
         .marks()
         .iter()
-        .filter(|mark| mark.replica == key.node && matches!(mark.what, MarkKind::Became { .. } | MarkKind::Stopped));
+        .filter(|mark| mark.replica == key.node && matches!(mark.kind, MarkKind::Became { .. } | MarkKind::Stopped));
     let role_blocks: Vec<u64> = own_marks
         .map(|mark| mark.step.saturating_sub(1) / BLOCK_EVENTS)
         .take_while(|&block| block < block_count)

@@ -109,7 +109,7 @@ impl TrialRunner {
                 return false;
             }
             for event in self.sim.last_step() {
-                let TraceEventKind::Note(note) = event.what else { continue };
+                let TraceEventKind::Note(note) = event.kind else { continue };
                 match note.role_change().map(|change| (change.to, change.epoch)) {
                     Some((RoleKind::Candidate, term)) => {
                         self.candidates.insert(event.replica);

@@ -39,27 +39,27 @@ pub fn ask<'a>(
         Question::WhyRefused { by, to, number } => {
             let sends_response = |event: &TraceEvent| {
                 event.replica == by
-                    && matches!(event.what, TraceEventKind::Sent { to: receiver, number: sent_number, .. }
+                    && matches!(event.kind, TraceEventKind::Sent { to: receiver, number: sent_number, .. }
                         if (receiver, sent_number) == (to, number))
             };
             let mut recent_traces = recent_traces.into_iter();
             let Some(trace) = recent_traces.find(|trace| trace.iter().any(sends_response)) else {
                 return QuestionAnswer::Forgotten;
             };
-            let is_rejection = |event: &TraceEvent| match event.what {
+            let is_rejection = |event: &TraceEvent| match event.kind {
                 TraceEventKind::Sent { summary, .. } => summary.verdict == Verdict::Refused,
                 _ => false,
             };
             let mut events_before_tasks =
-                trace.iter().take_while(|event| !matches!(event.what, TraceEventKind::Task { .. }));
+                trace.iter().take_while(|event| !matches!(event.kind, TraceEventKind::Task { .. }));
             if !events_before_tasks.any(|event| sends_response(event) && is_rejection(event)) {
                 // A step can reject several requests, but each of its tasks handles at most one.
-                let mut tasks = trace.split(|event| matches!(event.what, TraceEventKind::Task { .. }));
+                let mut tasks = trace.split(|event| matches!(event.kind, TraceEventKind::Task { .. }));
                 return why_refused(tasks.find(|task| task.iter().any(sends_response)).unwrap_or(trace), by);
             }
             // The rejection was sent before any task ran, so it had been waiting for a disk sync. Its reason is in the
             // earlier step that handled the request.
-            let receives_request = |event: &TraceEvent| match event.what {
+            let receives_request = |event: &TraceEvent| match event.kind {
                 TraceEventKind::Delivered { from, .. } | TraceEventKind::Task { kind: TaskKind::Message(from), .. } => {
                     (event.replica, from) == (by, to)
                 }
@@ -79,8 +79,9 @@ pub fn ask<'a>(
 
 /// The reason that a node noted for a rejection in this step.
 fn why_refused(trace: &[TraceEvent], rejecter: ReplicaId) -> QuestionAnswer {
-    let is_refusal = |note: &AnyNote| matches!(note.summary().theme, NoteCategory::Refusal | NoteCategory::VoteRefused);
-    let note = trace.iter().find_map(|event| match event.what {
+    let is_refusal =
+        |note: &AnyNote| matches!(note.summary().category, NoteCategory::Refusal | NoteCategory::VoteRefused);
+    let note = trace.iter().find_map(|event| match event.kind {
         TraceEventKind::Note(note) if event.replica == rejecter && is_refusal(&note) => Some(note),
         _ => None,
     });

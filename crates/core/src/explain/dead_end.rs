@@ -42,9 +42,9 @@ fn has_stray_entries(sim: &Sim) -> bool {
         // Entries travel in Raft's requests, but in KRaft's Fetch responses, where even an empty one can truncate a
         // log.
         let changes_log = if is_raft {
-            (summary.traffic(), summary.verdict) == (Traffic::Entries, Verdict::Asks)
+            (summary.traffic(), summary.verdict) == (Traffic::Entries, Verdict::Request)
         } else {
-            matches!(summary.traffic(), Traffic::Entries | Traffic::Quiet) && summary.verdict != Verdict::Asks
+            matches!(summary.traffic(), Traffic::Entries | Traffic::Heartbeats) && summary.verdict != Verdict::Request
         };
         changes_log
             && sim.status(key.from).is_none_or(|sender_status| {

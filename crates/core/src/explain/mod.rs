@@ -76,7 +76,7 @@ pub enum Trigger {
     Client {
         /// The client, counted from 0.
         client: u8,
-        alarm: ClientTimer,
+        timer: ClientTimer,
     },
 }
 
@@ -85,15 +85,15 @@ pub enum Trigger {
 pub struct Explanation {
     pub trigger: Trigger,
     /// The note that gives the reason, and the node that recorded it.
-    pub why: Option<(ReplicaId, AnyNote)>,
+    pub cause: Option<(ReplicaId, AnyNote)>,
     /// The note that gives the consequence, and its node. `None` if the first note is sufficient.
-    pub then: Option<(ReplicaId, AnyNote)>,
+    pub effect: Option<(ReplicaId, AnyNote)>,
     /// The fault that stopped a replica.
     pub fault: Option<(ReplicaId, Fault)>,
     /// The error with which a replica rejected a request from its application.
-    pub refused: Option<(ReplicaId, RequestError)>,
+    pub rejection: Option<(ReplicaId, RequestError)>,
     /// The notes about client requests, each with the client or node that recorded it.
-    pub calls: Vec<(ReplicaId, ClientNote)>,
+    pub client_notes: Vec<(ReplicaId, ClientNote)>,
     /// How many messages the step sent.
     pub sent: usize,
     /// Whether some tasks of the step have not run yet.
@@ -104,14 +104,14 @@ pub struct Explanation {
 #[must_use]
 pub fn explain(trace: &[TraceEvent], is_open: bool) -> Explanation {
     let first_task = || {
-        trace.iter().find_map(|event| match event.what {
+        trace.iter().find_map(|event| match event.kind {
             TraceEventKind::Task { kind, .. } => Some(Trigger::Task { replica: event.replica, kind: Some(kind) }),
             _ => None,
         })
     };
     let trigger = trace
         .iter()
-        .find_map(|event| match event.what {
+        .find_map(|event| match event.kind {
             TraceEventKind::Command(command) => Some(Trigger::Command(command)),
             TraceEventKind::Delivered { from, number, summary, is_wasted } => {
                 Some(Trigger::Delivery { from, to: event.replica, number, summary, is_wasted })
@@ -119,8 +119,8 @@ pub fn explain(trace: &[TraceEvent], is_open: bool) -> Explanation {
             TraceEventKind::Fired { event: EventName::Timer { replica, timer, .. } } => {
                 Some(Trigger::Timer { replica, timer })
             }
-            TraceEventKind::Fired { event: EventName::Client { client, alarm: timer, .. } } => {
-                Some(Trigger::Client { client, alarm: timer })
+            TraceEventKind::Fired { event: EventName::Client { client, timer, .. } } => {
+                Some(Trigger::Client { client, timer })
             }
             TraceEventKind::Fired { event: EventName::Task { replica, .. } } => {
                 Some(first_task().unwrap_or(Trigger::Task { replica, kind: None }))
@@ -131,12 +131,12 @@ pub fn explain(trace: &[TraceEvent], is_open: bool) -> Explanation {
         // An input that was handled in another one's step has no trigger of its own.
         .or_else(first_task)
         .unwrap_or(Trigger::Began);
-    let notes = trace.iter().filter_map(|event| match event.what {
+    let notes = trace.iter().filter_map(|event| match event.kind {
         TraceEventKind::Note(note) => Some((event.replica, note)),
         _ => None,
     });
     let notes: Vec<_> = notes.collect();
-    let category_of = |(_, note): &(ReplicaId, AnyNote)| note.summary().theme;
+    let category_of = |(_, note): &(ReplicaId, AnyNote)| note.summary().category;
     let role_note = notes.iter().copied().rfind(|note| category_of(note) == NoteCategory::Role);
     let other_notes = notes.iter().copied().filter(|note| category_of(note) != NoteCategory::Role);
     let main_note = other_notes.max_by_key(|(_, note)| note.summary().weight);
@@ -152,7 +152,7 @@ pub fn explain(trace: &[TraceEvent], is_open: bool) -> Explanation {
                 NoteCategory::Vote
                 | NoteCategory::VoteRefused
                 | NoteCategory::Log
-                | NoteCategory::Cut
+                | NoteCategory::Truncation
                 | NoteCategory::Refusal
                 | NoteCategory::Snapshot,
             ),
@@ -160,7 +160,7 @@ pub fn explain(trace: &[TraceEvent], is_open: bool) -> Explanation {
         (Some(_), _) => (role_note, None),
         // The node appended entries, and learned in the same step that more entries are committed.
         (None, Some(NoteCategory::Commit)) => {
-            let changes_log = |note: &_| matches!(category_of(note), NoteCategory::Log | NoteCategory::Cut);
+            let changes_log = |note: &_| matches!(category_of(note), NoteCategory::Log | NoteCategory::Truncation);
             main_note_after(notes.iter().copied().rfind(changes_log))
         }
         // A commit can trigger a snapshot.
@@ -173,27 +173,27 @@ pub fn explain(trace: &[TraceEvent], is_open: bool) -> Explanation {
         }
         (None, _) => (main_note, None),
     };
-    let fault = trace.iter().find_map(|event| match event.what {
+    let fault = trace.iter().find_map(|event| match event.kind {
         TraceEventKind::Failed(fault, _) => Some((event.replica, fault)),
         _ => None,
     });
-    let rejection = trace.iter().find_map(|event| match event.what {
+    let rejection = trace.iter().find_map(|event| match event.kind {
         TraceEventKind::Refused(error) => Some((event.replica, error)),
         _ => None,
     });
-    let client_note = |event: &TraceEvent| match event.what {
-        TraceEventKind::Call(note) => Some((event.replica, note)),
+    let client_note = |event: &TraceEvent| match event.kind {
+        TraceEventKind::Client(note) => Some((event.replica, note)),
         _ => None,
     };
     let client_notes = trace.iter().filter_map(client_note).collect();
-    let sent_count = trace.iter().filter(|event| matches!(event.what, TraceEventKind::Sent { .. })).count();
+    let sent_count = trace.iter().filter(|event| matches!(event.kind, TraceEventKind::Sent { .. })).count();
     Explanation {
         trigger,
-        why: reason_note,
-        then: consequence_note,
+        cause: reason_note,
+        effect: consequence_note,
         fault,
-        refused: rejection,
-        calls: client_notes,
+        rejection,
+        client_notes,
         sent: sent_count,
         is_open,
     }
@@ -203,8 +203,8 @@ pub fn explain(trace: &[TraceEvent], is_open: bool) -> Explanation {
 #[doc(hidden)]
 pub fn is_forced_timeout(trace: &[TraceEvent]) -> bool {
     let runs_timer =
-        || trace.iter().any(|event| matches!(event.what, TraceEventKind::Task { kind: TaskKind::Timer(_), .. }));
-    trace.iter().any(|event| match event.what {
+        || trace.iter().any(|event| matches!(event.kind, TraceEventKind::Task { kind: TaskKind::Timer(_), .. }));
+    trace.iter().any(|event| match event.kind {
         TraceEventKind::Command(Command::RunNow { event: EventName::Timer { .. } }) => true,
         TraceEventKind::Command(Command::RunNow { event: EventName::Task { .. } }) => runs_timer(),
         _ => false,
@@ -219,9 +219,9 @@ mod tests {
 
     #[test]
     fn a_vote_is_told_after_the_epoch_and_an_election_after_the_count() {
-        let event = |kind| TraceEvent { at_us: 0, replica: ReplicaId(1), what: kind };
+        let event = |kind| TraceEvent { at_us: 0, replica: ReplicaId(1), kind };
         let summary =
-            MessageSummary { kind: Either::KRaft(MessageKind::Vote), epoch: 1, verdict: Verdict::Asks, entries: 0 };
+            MessageSummary { kind: Either::KRaft(MessageKind::Vote), epoch: 1, verdict: Verdict::Request, entries: 0 };
         let delivered = TraceEventKind::Delivered { from: ReplicaId(0), number: 1, summary, is_wasted: false };
         let became = |to, cause| {
             TraceEventKind::Note(Either::KRaft(Note::Became {
@@ -241,8 +241,8 @@ mod tests {
         }));
         let trace = [event(delivered), event(became(RoleKind::Unattached, Cause::HigherEpoch)), event(granted)];
         let vote = explain(&trace, false);
-        assert!(matches!(vote.why, Some((_, Either::KRaft(Note::Became { .. })))));
-        assert!(matches!(vote.then, Some((_, Either::KRaft(Note::Granted { .. })))));
+        assert!(matches!(vote.cause, Some((_, Either::KRaft(Note::Became { .. })))));
+        assert!(matches!(vote.effect, Some((_, Either::KRaft(Note::Granted { .. })))));
         let counted = TraceEventKind::Note(Either::KRaft(Note::Counted {
             from: ReplicaId(0),
             granted: true,
@@ -252,7 +252,7 @@ mod tests {
         }));
         let trace = [event(delivered), event(counted), event(became(RoleKind::Leader, Cause::MajorityGranted))];
         let election = explain(&trace, false);
-        assert!(matches!(election.why, Some((_, Either::KRaft(Note::Counted { .. })))));
-        assert!(matches!(election.then, Some((_, Either::KRaft(Note::Became { to: RoleKind::Leader, .. })))));
+        assert!(matches!(election.cause, Some((_, Either::KRaft(Note::Counted { .. })))));
+        assert!(matches!(election.effect, Some((_, Either::KRaft(Note::Became { to: RoleKind::Leader, .. })))));
     }
 }

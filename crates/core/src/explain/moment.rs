@@ -25,7 +25,7 @@ pub enum Change {
         candidate: ReplicaId,
         from: ReplicaId,
         /// Whether the vote was granted.
-        is_yes: bool,
+        is_granted: bool,
     },
     /// A node crashed, failed, shut down or was paused.
     Stopped(ReplicaId),
@@ -42,7 +42,7 @@ pub enum Change {
         by: ReplicaId,
         to: ReplicaId,
         /// Whether the vote was granted.
-        is_yes: bool,
+        is_granted: bool,
     },
     /// Entries were committed for the first time. All entries before the offset `end` are now committed.
     Committed {
@@ -53,7 +53,7 @@ pub enum Change {
     /// A node's log changed without being truncated.
     Log(ReplicaId),
     /// A node truncated entries that conflict with its leader's log.
-    Cut(ReplicaId),
+    Truncated(ReplicaId),
     /// A step that its note describes: the outcome of a membership change, a snapshot, or the handling of a request.
     Noted { by: ReplicaId, note: AnyNote },
     /// A node rejected a request that the user submitted directly.
@@ -66,14 +66,14 @@ pub enum Change {
 pub fn change(trace: &[TraceEvent], is_commit: bool) -> Option<Change> {
     // The start of the run is no change, and most commands that start a node are changes themselves.
     let has_other_start = || {
-        trace.iter().any(|event| match event.what {
+        trace.iter().any(|event| match event.kind {
             TraceEventKind::Command(command) => !command.concerns_disk(),
             kind => kind == TraceEventKind::Began,
         })
     };
     let change = |event: &TraceEvent| {
         let id = event.replica;
-        Some(match event.what {
+        Some(match event.kind {
             TraceEventKind::Failed(..) | TraceEventKind::Ended(_) => Change::Stopped(id),
             TraceEventKind::Command(Command::Crash { replica, .. } | Command::Pause { replica }) => {
                 Change::Stopped(replica)
@@ -92,7 +92,7 @@ pub fn change(trace: &[TraceEvent], is_commit: bool) -> Option<Change> {
             }
             TraceEventKind::Note(note) => {
                 let role_change = note.role_change().filter(|change| change.from.is_some());
-                match (role_change, note.summary().theme) {
+                match (role_change, note.summary().category) {
                     (_, NoteCategory::Request) => Change::Noted { by: id, note },
                     (Some(change), _) if change.to == RoleKind::Leader => {
                         Change::Elected { leader: id, epoch: change.epoch }
@@ -103,13 +103,13 @@ pub fn change(trace: &[TraceEvent], is_commit: bool) -> Option<Change> {
                     (Some(change), _) if change.from == Some(RoleKind::Leader) => Change::Deposed(id),
                     (Some(_), _) => Change::Role(id),
                     (None, NoteCategory::Count) => {
-                        note.vote().map(|(from, is_yes)| Change::Counted { candidate: id, from, is_yes })?
+                        note.vote().map(|(from, is_granted)| Change::Counted { candidate: id, from, is_granted })?
                     }
                     (None, NoteCategory::Vote | NoteCategory::VoteRefused) => {
-                        note.vote().map(|(to, is_yes)| Change::Vote { by: id, to, is_yes })?
+                        note.vote().map(|(to, is_granted)| Change::Vote { by: id, to, is_granted })?
                     }
-                    (None, NoteCategory::Log | NoteCategory::Taken) => Change::Log(id),
-                    (None, NoteCategory::Cut) => Change::Cut(id),
+                    (None, NoteCategory::Log | NoteCategory::WriteAccepted) => Change::Log(id),
+                    (None, NoteCategory::Truncation) => Change::Truncated(id),
                     (None, NoteCategory::Voters | NoteCategory::Snapshot) => Change::Noted { by: id, note },
                     (None, NoteCategory::Commit) if is_commit => Change::Committed { leader: id, end: note.commit()? },
                     (None, NoteCategory::Commit | NoteCategory::Role | NoteCategory::Refusal | NoteCategory::Other) => {
@@ -126,7 +126,7 @@ pub fn change(trace: &[TraceEvent], is_commit: bool) -> Option<Change> {
     // Only the order of these numbers matters.
     let importance = |change: &Change| match change {
         Change::Elected { .. } => 9,
-        Change::Campaigns(_) | Change::Cut(_) => 8,
+        Change::Campaigns(_) | Change::Truncated(_) => 8,
         Change::Noted { note, .. } if note.role_change().is_some() => 8,
         Change::Stopped(_) | Change::Started(_) | Change::Network | Change::Deposed(_) => 7,
         Change::Counted { .. } => 6,
@@ -260,7 +260,7 @@ fn uncommitted_write_headline(sim: &Sim, leader: ReplicaId, last_change: Option<
     if log.get(write.offset)?.epoch < status.epoch {
         let matching_end = |id| divergence_offset(sim, leader, id, (start, end));
         let offset = match last_change {
-            Some(Change::Log(id) | Change::Cut(id)) if id != leader => matching_end(id).saturating_sub(1),
+            Some(Change::Log(id) | Change::Truncated(id)) if id != leader => matching_end(id).saturating_sub(1),
             _ => sim
                 .ids()
                 .filter(|&id| sim.replica(id).is_some() && sim.is_voter(id))

@@ -120,7 +120,7 @@ impl<'a> TrialElection<'a> {
             let NetworkMessage::Peer(message) = &flight.message else { continue };
             let summary = message.summary();
             match (summary.traffic(), summary.verdict) {
-                (Traffic::Votes, Verdict::Asks) if key.from == self.candidate_id => {
+                (Traffic::Votes, Verdict::Request) if key.from == self.candidate_id => {
                     self.deliver_request(key.to, message.clone());
                 }
                 (Traffic::Votes, Verdict::Granted | Verdict::Refused) if key.to == self.candidate_id => {
@@ -205,7 +205,7 @@ pub(super) fn counts_as_vote(
     let summary = message.summary();
     (summary.traffic(), summary.verdict) == (Traffic::Votes, Verdict::Granted) && {
         let effects = with_context(sim, now_us, candidate_id, |cx| candidate.clone().handle(from, message.clone(), cx));
-        effects.notes.iter().any(|note| note.summary().theme == NoteCategory::Count)
+        effects.notes.iter().any(|note| note.summary().category == NoteCategory::Count)
     }
 }
 

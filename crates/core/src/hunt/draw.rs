@@ -50,7 +50,7 @@ pub fn random_cluster(seed: u64) -> Run {
         ProtocolSettings::Classic(random_classic_settings(&mut random, replica_count))
     };
     let executor_mode = if uses_separate_events(seed) { ExecutorMode::SeparateEvents } else { ExecutorMode::OnePoll };
-    let client_settings = ClientSettings { form: executor_mode, ..ClientSettings::default() };
+    let client_settings = ClientSettings { mode: executor_mode, ..ClientSettings::default() };
     Run { replicas: replica_count, seed, links: link_conditions, client: client_settings, protocol, ..Run::default() }
 }
 
@@ -231,14 +231,14 @@ pub fn random_command(
                     by: 1,
                 },
             ];
-            Command::Ask { replica, ask: requests[scale(random.draw(), 3) as usize] }
+            Command::Ask { replica, request: requests[scale(random.draw(), 3) as usize] }
         }
         (25 | 26, ..) => {
             Command::ClientRequest { client: client_index, key: 7, value: scale(random.draw(), 1_000).into() }
         }
         (28 | 29, ..) => {
             let (change, members) = random_member_change(random, ReplicaSet::only(to), sim.replicas());
-            Command::ChangeMembers { replica: leader, how: change, who: members }
+            Command::ChangeMembers { replica: leader, change, nodes: members }
         }
         (30 | 31, ..) => Command::TakeSnapshot { replica },
         (32, ..) => Command::Upgrade { replica: leader },

@@ -114,7 +114,7 @@ impl ExhaustiveSearch {
                 successor.index = self.predecessors.len();
                 self.predecessors.push((state.index, command));
                 if let Some(property) = violated_property {
-                    return Some(FoundRun::new(SearchFinding::Broken(property), self.run_to(successor.index)));
+                    return Some(FoundRun::new(SearchFinding::Violation(property), self.run_to(successor.index)));
                 }
                 self.frontier.push(successor);
             }

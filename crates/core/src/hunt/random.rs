@@ -112,7 +112,7 @@ impl RandomRun {
         while self.events() < end_step && self.step() {
             let violation = self.sim.violations().iter().find(|violation| self.guarantees(violation.property));
             if let Some(violation) = violation {
-                return Some(FoundRun::new(SearchFinding::Broken(violation.property), self.run()));
+                return Some(FoundRun::new(SearchFinding::Violation(violation.property), self.run()));
             }
         }
         None
@@ -184,7 +184,10 @@ impl RandomRun {
         let node = self.random_node();
         // A lease is short, so frequent reads are needed to reach its holder while another node is the leader.
         if self.has_leases && self.random_below(2) == 0 {
-            return Some(Command::Ask { replica: self.random_leader()?, ask: StateMachineRequest::Read { key: 0 } });
+            return Some(Command::Ask {
+                replica: self.random_leader()?,
+                request: StateMachineRequest::Read { key: 0 },
+            });
         }
         match self.random_below(10) {
             0 | 1 => self.early_timeout_command(node),
@@ -212,7 +215,9 @@ impl RandomRun {
                 self.early_timeout_command(node)
             }
             4 | 5 => Some(self.draw_change()),
-            6 | 7 => Some(Command::Ask { replica: self.random_leader()?, ask: StateMachineRequest::Read { key: 0 } }),
+            6 | 7 => {
+                Some(Command::Ask { replica: self.random_leader()?, request: StateMachineRequest::Read { key: 0 } })
+            }
             _ => {
                 let value = u64::from(self.random_below(1_000));
                 Some(Command::Append { replica: self.random_leader()?, key: 0, value, count: 1 })
@@ -288,7 +293,7 @@ impl RandomRun {
                     (MemberChange::Remove, _) => (MemberChange::Add, target),
                     other => other,
                 };
-                Command::ChangeMembers { replica: leader, how: change, who: members }
+                Command::ChangeMembers { replica: leader, change, nodes: members }
             }
             (None, _) => Command::TakeSnapshot { replica: node },
         }

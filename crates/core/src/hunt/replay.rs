@@ -9,7 +9,7 @@ use crate::sim::{Command, Placed, Property, Sim};
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum SearchFinding {
     /// The last event violated a safety property.
-    Broken(Property),
+    Violation(Property),
     /// A condition holds after the last event, and did not before.
     Holds(Condition),
 }
@@ -19,14 +19,14 @@ pub enum SearchFinding {
 #[non_exhaustive]
 pub struct FoundRun {
     /// The violated property or the condition that the run demonstrates.
-    pub shows: SearchFinding,
+    pub finding: SearchFinding,
     pub run: Run,
 }
 
 impl FoundRun {
     #[must_use]
     pub const fn new(finding: SearchFinding, run: Run) -> Self {
-        Self { shows: finding, run }
+        Self { finding, run }
     }
 
     /// The run of a session up to its first violation, if it has one.
@@ -37,7 +37,10 @@ impl FoundRun {
         run.commands.retain(|placed_action| placed_action.step < violation.step);
         // Actions that are scheduled for later are not needed.
         run.plans.clear();
-        Some(Self { shows: SearchFinding::Broken(violation.property), run: Run { position: violation.step, ..run } })
+        Some(Self {
+            finding: SearchFinding::Violation(violation.property),
+            run: Run { position: violation.step, ..run },
+        })
     }
 }
 
@@ -108,7 +111,7 @@ pub fn run_until_condition(run: &Run, condition: Condition) -> Option<FoundRun> 
             let position = session.position();
             let mut run = run.clone();
             run.commands.retain(|placed_action| placed_action.step < position);
-            return Some(FoundRun { shows: SearchFinding::Holds(condition), run: Run { position, ..run } });
+            return Some(FoundRun { finding: SearchFinding::Holds(condition), run: Run { position, ..run } });
         }
     }
     None
@@ -135,7 +138,7 @@ pub fn play(run: &Run, actions: &[TimedAction], finding: SearchFinding, events_m
     let mut player = Player::new(run)?;
     let (mut actions, mut commands) = (actions.iter().peekable(), Vec::new());
     let is_violated = |sim: &Sim| match finding {
-        SearchFinding::Broken(property) => sim.violations().iter().any(|violation| violation.property == property),
+        SearchFinding::Violation(property) => sim.violations().iter().any(|violation| violation.property == property),
         SearchFinding::Holds(_) => false,
     };
     while player.sim.steps() < events_max
@@ -144,7 +147,7 @@ pub fn play(run: &Run, actions: &[TimedAction], finding: SearchFinding, events_m
     {}
     let run = Run { commands, position: player.sim.steps(), ..run.at_start(run.seed) };
     match finding {
-        SearchFinding::Broken(_) => is_violated(&player.sim).then_some(FoundRun { shows: finding, run }),
+        SearchFinding::Violation(_) => is_violated(&player.sim).then_some(FoundRun { finding, run }),
         SearchFinding::Holds(condition) => run_until_condition(&run, condition),
     }
 }
@@ -154,5 +157,5 @@ pub fn play(run: &Run, actions: &[TimedAction], finding: SearchFinding, events_m
 pub fn depends_on_rule_change(found_run: &FoundRun) -> bool {
     let mut run = found_run.run.clone();
     run.protocol.clear_changes();
-    play(&run, &timed_actions(&found_run.run), found_run.shows, found_run.run.position).is_none()
+    play(&run, &timed_actions(&found_run.run), found_run.finding, found_run.run.position).is_none()
 }

@@ -18,7 +18,7 @@ pub struct SearchCriteria {
     /// Only clusters with this protocol.
     pub family: Option<Family>,
     /// A rule to disable, or a rule variant.
-    pub off: Option<String>,
+    pub rule_change: Option<String>,
     /// The condition to find, or `None` to find a violation of any safety property.
     pub condition: Option<Condition>,
 }
@@ -26,7 +26,7 @@ pub struct SearchCriteria {
 impl SearchCriteria {
     /// The cluster for a seed, or `None` if it does not match the criteria.
     fn cluster_for_seed(&self, seed: u64) -> Option<Run> {
-        let run = match (&self.cluster, &self.off) {
+        let run = match (&self.cluster, &self.rule_change) {
             (Some(cluster), rule) => {
                 let mut run = cluster.at_start(seed);
                 if let Some(rule) = rule {
@@ -94,8 +94,9 @@ impl RandomSearch {
             self.event_count += events_run;
             let matching_run = match self.criteria.condition {
                 // If a rule was changed, a violation counts only if that change causes it.
-                None if violating_run.is_some() => violating_run
-                    .filter(|violating_run| self.criteria.off.is_none() || depends_on_rule_change(violating_run)),
+                None if violating_run.is_some() => violating_run.filter(|violating_run| {
+                    self.criteria.rule_change.is_none() || depends_on_rule_change(violating_run)
+                }),
                 // A condition is sought in a replay, once the run has ended.
                 Some(condition) if violating_run.is_some() || events_run >= events_left => {
                     run_until_condition(&current_run.run(), condition)

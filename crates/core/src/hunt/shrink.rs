@@ -160,7 +160,7 @@ impl RunShrinker {
 
     /// Replays a candidate, and accepts it as the smallest run if it reproduces the result.
     fn try_candidate(&mut self, run: Run, actions: Vec<TimedAction>) -> bool {
-        let found_run = play(&run, &actions, self.smallest.shows, self.events_max);
+        let found_run = play(&run, &actions, self.smallest.finding, self.events_max);
         let Some(found_run) =
             found_run.filter(|found_run| !self.needs_rule_change || depends_on_rule_change(found_run))
         else {

@@ -13,21 +13,21 @@ impl MessageKind {
         let is_vote = matches!(summary.kind.rpc(), Some("RequestVote" | "Vote" | "PreVote"));
         let (is_client, has_entries) = (summary.traffic() == Traffic::Clients, summary.entries > 0);
         Some(match (summary.kind.rpc(), summary.verdict) {
-            (None, Verdict::Asks) if is_client => Self::ClientRequest,
+            (None, Verdict::Request) if is_client => Self::ClientRequest,
             (None, _) if is_client => Self::ClientResponse,
-            (_, Verdict::Asks) if is_vote => Self::VoteRequest,
+            (_, Verdict::Request) if is_vote => Self::VoteRequest,
             (_, Verdict::Refused) if is_vote => Self::RefusedVote,
             _ if is_vote => Self::GrantedVote,
             (Some("AppendEntries" | "Fetch"), Verdict::Refused) => Self::Rejection,
-            (Some("AppendEntries"), Verdict::Asks) if has_entries => Self::Entries,
-            (Some("AppendEntries"), Verdict::Asks) => Self::Heartbeat,
+            (Some("AppendEntries"), Verdict::Request) if has_entries => Self::Entries,
+            (Some("AppendEntries"), Verdict::Request) => Self::Heartbeat,
             (Some("AppendEntries"), _) => Self::Acknowledgement,
-            (Some("Fetch"), Verdict::Asks) => Self::Fetch,
+            (Some("Fetch"), Verdict::Request) => Self::Fetch,
             (Some("Fetch"), _) if has_entries => Self::Entries,
             (Some("Fetch"), _) => Self::FetchResponse,
-            (Some("InstallSnapshot"), Verdict::Asks) => Self::Snapshot,
-            (Some("BeginQuorumEpoch"), Verdict::Asks) => Self::BeginQuorumEpoch,
-            (Some("EndQuorumEpoch"), Verdict::Asks) => Self::EndQuorumEpoch,
+            (Some("InstallSnapshot"), Verdict::Request) => Self::Snapshot,
+            (Some("BeginQuorumEpoch"), Verdict::Request) => Self::BeginQuorumEpoch,
+            (Some("EndQuorumEpoch"), Verdict::Request) => Self::EndQuorumEpoch,
             (Some("TimeoutNow"), _) => Self::TimeoutNow,
             _ => return None,
         })
@@ -86,9 +86,9 @@ fn past_events(session: &Session) -> impl Iterator<Item = (Moment, &TraceEvent)>
 fn network_journeys(session: &Session, kind: MessageKind) -> Vec<Journey> {
     let mut journeys = Vec::new();
     for (moment, event) in past_events(session) {
-        let (ended_id, is_lost) = match event.what {
-            TraceEventKind::Sent { to, number, fate, summary, .. } if MessageKind::of(&summary) == Some(kind) => {
-                let is_lost = matches!(fate, SendOutcome::Lost | SendOutcome::Cut);
+        let (ended_id, is_lost) = match event.kind {
+            TraceEventKind::Sent { to, number, outcome, summary, .. } if MessageKind::of(&summary) == Some(kind) => {
+                let is_lost = matches!(outcome, SendOutcome::Lost | SendOutcome::Cut);
                 let end = is_lost.then_some(moment);
                 journeys.push(Journey { from: event.replica, to, number, start: moment, end, is_lost });
                 continue;

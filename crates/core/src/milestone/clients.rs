@@ -57,10 +57,10 @@ fn read_result(event: &Event<'_>, old_wait: Option<(ReplicaId, ReadWait)>, new: 
 }
 
 fn retry(sim: &Sim, event: &TraceEvent) -> Option<Milestone> {
-    let TraceEventKind::Call(ClientNote::Asked { number, attempt: 1.., to }) = event.what else { return None };
+    let TraceEventKind::Client(ClientNote::Asked { number, attempt: 1.., to }) = event.kind else { return None };
     let client = client_number(event.replica)?;
     let request = sim.clients().get(usize::from(client))?.requests().find(|request| request.number == number)?;
-    let &ClientRequest { want: operation, key, value, is_doubtful: is_in_doubt, .. } = request;
+    let &ClientRequest { operation, key, value, is_doubtful: is_in_doubt, .. } = request;
     Some(Milestone::Retried(Retry { client, number, to, operation, key, value, is_in_doubt }))
 }
 
@@ -74,8 +74,8 @@ fn duplicate(sim: &Sim, write: LogEntry) -> Option<Milestone> {
     match write.entry.payload {
         Payload::Set { .. } => {
             let is_this_entry = |place: &AppendedAt| place.offset == write.offset && place.epoch == write.entry.epoch;
-            let request = requests(sim).find(|request| request.taken.iter().any(is_this_entry))?;
-            request.taken.iter().any(is_committed_earlier).then_some(Milestone::AppliedTwice { write })
+            let request = requests(sim).find(|request| request.appended_at.iter().any(is_this_entry))?;
+            request.appended_at.iter().any(is_committed_earlier).then_some(Milestone::AppliedTwice { write })
         }
         // Without a session, the entries of two clients can look alike.
         Payload::Add { session: 0, number, .. } => {

@@ -8,7 +8,7 @@ use crate::sim::{Command, Sim, TraceEvent, TraceEventKind, notes_of};
 
 /// Whether the user has set the state directly, so that no difference is a result of the protocol.
 fn is_edit(trace: &[TraceEvent]) -> bool {
-    let mut kinds = trace.iter().map(|event| event.what);
+    let mut kinds = trace.iter().map(|event| event.kind);
     kinds.any(|kind| matches!(kind, TraceEventKind::Command(Command::Edit { .. } | Command::NumberEntries)))
 }
 
@@ -17,7 +17,7 @@ impl Observation {
     pub fn advance(&mut self, sim: &Sim, trace: &[TraceEvent]) -> Vec<Milestone> {
         let is_edit = is_edit(trace);
         // Only these can change a log without changing its ends.
-        let rewrites_log = is_edit || notes_of(trace).any(|note| note.summary().theme == NoteCategory::Cut);
+        let rewrites_log = is_edit || notes_of(trace).any(|note| note.summary().category == NoteCategory::Truncation);
         let after = Self::new(sim, (!rewrites_log).then_some(self));
         let event = Event { before: self, after: &after, sim, trace };
         let mut milestones = Vec::new();

@@ -18,7 +18,7 @@ pub fn is_retry(sim: &Sim, offset: u64, term: u32) -> bool {
     // the network has duplicated.
     requests(sim)
         .filter(|request| request.attempts > 1 && request.is_doubtful)
-        .flat_map(|request| request.taken.iter().skip(1))
+        .flat_map(|request| request.appended_at.iter().skip(1))
         .any(|entry| entry.offset == offset && entry.epoch == term)
 }
 
@@ -50,7 +50,7 @@ pub fn write_committed_before(sim: &Sim, marks: &[Mark], position: u64, key: u16
     let end = earlier_marks
         .iter()
         .rev()
-        .find_map(|mark| if let MarkKind::Committed { end } = mark.what { Some(end) } else { None })?;
+        .find_map(|mark| if let MarkKind::Committed { end } = mark.kind { Some(end) } else { None })?;
     for offset in (end.saturating_sub(SEARCHED_ENTRIES_MAX)..end).rev() {
         match sim.ever_committed(offset)?.payload {
             Payload::Set { key: written_key, value } if written_key == key => return Some((offset, value)),

@@ -52,7 +52,7 @@ fn won_term(event: &Event<'_>, old: &NodeState, new: &NodeState) -> Option<u32> 
 fn is_rejected_for_leader(event: &Event<'_>, asker: &NodeState) -> bool {
     let rejections = event.notes_of(asker.id).filter_map(|note| note.vote()).filter(|&(_, is_granted)| !is_granted);
     let last_rejecters: ReplicaSet = rejections.map(|(voter, _)| voter).collect();
-    let is_counted = event.notes_of(asker.id).any(|note| note.summary().theme == NoteCategory::Count);
+    let is_counted = event.notes_of(asker.id).any(|note| note.summary().category == NoteCategory::Count);
     let has_only_leader = |voter: &NodeState| {
         voter.status.leader.is_some()
             && voter.status.epoch == asker.status.epoch

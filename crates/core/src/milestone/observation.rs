@@ -22,7 +22,7 @@ fn winnable_campaign(status: Status, tally: Votes) -> Option<Campaign> {
 fn awaits_votes(sim: &Sim, candidate: ReplicaId) -> bool {
     let is_in_flight = sim.flights().any(|(key, flight)| {
         let summary = flight.message.summary();
-        let asker = if summary.verdict == Verdict::Asks { key.from } else { key.to };
+        let asker = if summary.verdict == Verdict::Request { key.from } else { key.to };
         asker == candidate && summary.traffic() == Traffic::Votes
     });
     is_in_flight || sim.ids().any(|id| sim.has_unfinished_work(id))
@@ -124,7 +124,7 @@ impl Event<'_> {
     }
 
     pub fn notes_of(&self, node: ReplicaId) -> impl Iterator<Item = AnyNote> {
-        self.trace.iter().filter_map(move |event| match event.what {
+        self.trace.iter().filter_map(move |event| match event.kind {
             TraceEventKind::Note(note) if event.replica == node => Some(note),
             _ => None,
         })

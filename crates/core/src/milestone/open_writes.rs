@@ -41,7 +41,7 @@ pub(super) fn may_commit_elsewhere(sim: &Sim, divergence: u64, payload: Payload)
     let may_succeed = |request: &ClientRequest| {
         request.outcome != Outcome::Unknown
             || has_request_in_flight()
-            || request.taken.iter().any(|place| is_committed(sim, place))
+            || request.appended_at.iter().any(|place| is_committed(sim, place))
     };
     requests.any(|request| request.key == key && request.value == value && may_succeed(request))
         || sim.ids().filter_map(|id| stored_log(sim, id)).any(has_copy)

@@ -9,7 +9,7 @@ use crate::sim::{TraceEvent, TraceEventKind};
 /// The refusals in one step, each with its node.
 pub fn refusals_in(trace: &[TraceEvent]) -> impl Iterator<Item = (ReplicaId, RefusedRequest)> {
     trace.iter().filter_map(|trace_event| {
-        let request = match trace_event.what {
+        let request = match trace_event.kind {
             TraceEventKind::Refused(error) => RefusedRequest::Failed(error),
             TraceEventKind::Note(note) => RefusedRequest::of_note(note)?,
             _ => return None,

@@ -39,7 +39,7 @@ fn counterpart(sim: &Sim, event: EventName) -> Result<EventName, Hindrance> {
         _ if event.place() != pending.place() => false,
         (EventName::Delivery { from, .. }, EventName::Delivery { from: sender, .. }) => from == sender,
         (EventName::Timer { timer, .. }, EventName::Timer { timer: armed, .. }) => timer == armed,
-        (EventName::Client { alarm, .. }, EventName::Client { alarm: armed, .. }) => alarm == armed,
+        (EventName::Client { timer, .. }, EventName::Client { timer: armed, .. }) => timer == armed,
         _ => false,
     });
     match (similar_events.min_by_key(|&pending| pending != event), event) {

@@ -73,7 +73,7 @@ const fn is_lasting_request(action: Command) -> bool {
 
 /// The refusal of the read that an action has just made.
 fn read_refusal(sim: &Sim, action: Command) -> Option<Failure> {
-    let Command::Ask { ask: StateMachineRequest::Read { .. }, .. } = action else { return None };
+    let Command::Ask { request: StateMachineRequest::Read { .. }, .. } = action else { return None };
     let read = sim.reads().last()?;
     let response = read.response.filter(|response| !matches!(response, ClientResponse::Done { .. }))?;
     Some(Failure::ReadRefused { node: read.node, response })

@@ -14,7 +14,7 @@ pub const WAVES_MAX: u32 = 100;
 /// How many messages have been sent so far, apart from heartbeats and empty fetches.
 fn notable_message_count(sim: &Sim) -> u64 {
     let counts = sim.sent().map(u64::from);
-    counts.iter().sum::<u64>() - counts[Traffic::Quiet as usize]
+    counts.iter().sum::<u64>() - counts[Traffic::Heartbeats as usize]
 }
 
 /// Delivers the messages in flight in the order in which they are due. One that is held, or addressed to a paused node,

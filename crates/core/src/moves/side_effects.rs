@@ -13,7 +13,7 @@ const CATCH_UP_MESSAGES_MAX: usize = 200;
 
 /// Whether a message is still on its link, and not waiting at a paused receiver.
 fn is_travelling(flight: &Flight, now_us: u64) -> bool {
-    flight.door_us.is_none_or(|arrival_us| arrival_us > now_us)
+    flight.paused_arrival_us.is_none_or(|arrival_us| arrival_us > now_us)
 }
 
 /// The cluster as it would be after some actions; `None` if one of them is impossible.

@@ -72,7 +72,7 @@ pub(super) fn readdressed(action: Command, leader: ReplicaId) -> Option<Command>
 
 fn added_voter(action: Command) -> Option<ReplicaId> {
     match action {
-        Command::ChangeMembers { how: MemberChange::Add, who, .. } if who.len() == 1 => who.iter().next(),
+        Command::ChangeMembers { change: MemberChange::Add, nodes, .. } if nodes.len() == 1 => nodes.iter().next(),
         _ => None,
     }
 }
@@ -99,7 +99,7 @@ pub(super) fn win_after(original: &Session, cause: Placed) -> Option<Mark> {
     let deadline_us = cause.at_us.saturating_add(original.base().protocol.vote_timeout_us());
     let later_marks = &original.marks()[original.marks().partition_point(|mark| mark.step <= cause.step)..];
     let mut marks_in_time = later_marks.iter().take_while(|mark| mark.at_us <= deadline_us);
-    let win = marks_in_time.find(|mark| matches!(mark.what, MarkKind::Became { role: RoleKind::Leader, .. }))?;
+    let win = marks_in_time.find(|mark| matches!(mark.kind, MarkKind::Became { role: RoleKind::Leader, .. }))?;
     candidate.is_none_or(|node| node == win.replica).then_some(*win)
 }
 

@@ -115,7 +115,7 @@ impl Ballots {
     /// Adds the last event of `sim`.
     pub fn observe(&mut self, sim: &Sim) {
         for event in sim.last_step() {
-            if let TraceEventKind::Note(note) = event.what {
+            if let TraceEventKind::Note(note) = event.kind {
                 self.add_note(sim, event.replica, note);
             }
         }

@@ -58,7 +58,7 @@ fn final_rejections(sim: &Sim, candidate: ReplicaId) -> ReplicaSet {
         })
     };
     let may_grant = |voter| {
-        is_in_flight(candidate, voter, Verdict::Asks)
+        is_in_flight(candidate, voter, Verdict::Request)
             || is_in_flight(voter, candidate, Verdict::Granted)
             || [candidate, voter].into_iter().any(|node| sim.has_unfinished_work(node))
     };
@@ -162,7 +162,7 @@ fn explain_defeat(
 fn wins_by_delivery(session: &Session, id: ReplicaId) -> bool {
     let mut dry_run = DryRun::new(session);
     let term = dry_run.sim().status(id).map(|status| status.epoch);
-    deliver_vote_messages(&mut dry_run, |message| (message.from, message.verdict) == (id, Verdict::Asks));
+    deliver_vote_messages(&mut dry_run, |message| (message.from, message.verdict) == (id, Verdict::Request));
     deliver_vote_messages(&mut dry_run, |message| (message.to, message.verdict) == (id, Verdict::Granted));
     // The candidate may have to finish a disk sync before it handles the votes.
     dry_run.finish_work(PHASE_BUDGET, |_, node| node == id);

@@ -72,10 +72,10 @@ fn make_candidates(dry_run: &mut DryRun, pair: [ReplicaId; 2]) -> Option<u32> {
                 dry_run.drop_where(|(from, ..)| from == voter);
             }
         }
-        deliver_vote_messages(dry_run, |message| pair.contains(&message.from) && message.verdict == Verdict::Asks);
+        deliver_vote_messages(dry_run, |message| pair.contains(&message.from) && message.verdict == Verdict::Request);
         // All responses are delivered, even after the pre-vote is won, because they would crowd the picture if they
         // stayed in flight.
-        deliver_vote_messages(dry_run, |message| pair.contains(&message.to) && message.verdict != Verdict::Asks);
+        deliver_vote_messages(dry_run, |message| pair.contains(&message.to) && message.verdict != Verdict::Request);
     }
     dry_run.finish_work(PHASE_BUDGET, |_, id| pair.contains(&id));
     let term = contested_term(dry_run.sim()).filter(|&term| term > term_before)?;
@@ -88,7 +88,7 @@ fn divide_voters(dry_run: &mut DryRun, pair: [ReplicaId; 2], term: u32) -> Optio
     let voter_candidate_pairs: Vec<_> = other_voters.zip(pair.into_iter().cycle()).collect();
     let requests = flush_vote_messages(dry_run)
         .into_iter()
-        .filter(|message| (message.verdict, message.term) == (Verdict::Asks, term));
+        .filter(|message| (message.verdict, message.term) == (Verdict::Request, term));
     let (favoured_requests, other_requests): (Vec<_>, Vec<_>) =
         requests.partition(|message| voter_candidate_pairs.contains(&(message.to, message.from)));
     let pending_events = dry_run.sim().pending();

@@ -33,7 +33,7 @@ fn divide_votes(script: &mut Script, term: u32) {
     for voter in script.sim().ids() {
         let requests = flush_vote_messages(script)
             .into_iter()
-            .filter(|message| (message.to, message.verdict) == (voter, Verdict::Asks));
+            .filter(|message| (message.to, message.verdict) == (voter, Verdict::Request));
         let sim = script.sim();
         let stays_below_majority = |message: &VoteMessage| {
             let supporters_with_voter = supporters(sim, message.from, term).union(ReplicaSet::only(voter));

@@ -118,9 +118,9 @@ impl<'a> Proofs<'a> {
             let summary = flight.message.summary();
             match summary.traffic() {
                 // In Raft, only the request carries entries.
-                Traffic::Entries => !self.is_classic_raft || summary.verdict == Verdict::Asks,
+                Traffic::Entries => !self.is_classic_raft || summary.verdict == Verdict::Request,
                 // An empty Fetch response can truncate.
-                Traffic::Quiet => !self.is_classic_raft && summary.verdict != Verdict::Asks,
+                Traffic::Heartbeats => !self.is_classic_raft && summary.verdict != Verdict::Request,
                 _ => false,
             }
         });
@@ -206,7 +206,7 @@ impl<'a> Proofs<'a> {
                 })
                 && delivers(sim, voter, candidate)
                 && (can_send_request && delivers(sim, candidate, voter)
-                    || is_candidate && self.is_vote_message_pending(candidate, voter, Verdict::Asks, term))
+                    || is_candidate && self.is_vote_message_pending(candidate, voter, Verdict::Request, term))
         };
         tally.voters.all().iter().filter(|&voter| !has_granted(voter) && !can_still_grant(voter)).collect()
     }

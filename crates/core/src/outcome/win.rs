@@ -80,7 +80,7 @@ fn campaign(mut script: Script, candidate: ReplicaId) -> Option<Script> {
         let mut has_delivered = false;
         for VoteMessage { delivery_event: event, from, to, verdict, term } in vote_messages {
             let is_useful = match verdict {
-                Verdict::Asks => from == candidate,
+                Verdict::Request => from == candidate,
                 Verdict::Granted => to == candidate,
                 _ => to == candidate && (status.epoch + 1..target_term).contains(&term),
             };

@@ -33,7 +33,8 @@ pub(super) struct PracticeRun {
 impl PracticeRun {
     pub fn new(seed: u64, disabled_rules: RuleOptions) -> Self {
         let scenario::Run { replicas, links, client, .. } = *BASE_RUN;
-        let protocol = ProtocolSettings::Classic(ClassicSettings { off: disabled_rules, ..correct_settings().clone() });
+        let protocol =
+            ProtocolSettings::Classic(ClassicSettings { options: disabled_rules, ..correct_settings().clone() });
         let settings = SimSettings { replicas, seed, links, client, protocol, disks: Vec::new() };
         let sim = Sim::with_extensions(settings, Extensions::default());
         Self { sim, commands: Vec::new(), value: 1 }

@@ -129,7 +129,7 @@ impl OpenRequest {
                 Payload::Add { .. } => options(client).is_some_and(|client| client.options().writes != Writes::Set),
                 payload => payload == Payload::Set { key, value },
             },
-            (Request::Read(read), Command::Ask { replica, ask: StateMachineRequest::Read { key } }) => {
+            (Request::Read(read), Command::Ask { replica, request: StateMachineRequest::Read { key } }) => {
                 (read.node, read.key) == (replica, key)
             }
             (Request::Read(read), Command::ClientRead { key, .. }) => read.key == key,

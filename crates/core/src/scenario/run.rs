@@ -5,7 +5,7 @@
 //!
 //! A change to the simulated rules would alter stored runs. Each run therefore names its *revision* of the rules, which
 //! files call `behaviour`: a [`Behaviour`] for KRaft, or a [`Revision`] for Raft. If a file names none, several are
-//! tried. Raft keeps its revision in [`ClassicSettings::off`], together with the disabled rules and other options.
+//! tried. Raft keeps its revision in [`ClassicSettings::options`], together with the disabled rules and other options.
 
 use crate::raft::classic::{ClassicSettings, Reads, Revision};
 use crate::raft::kraft::Behaviour;
@@ -120,9 +120,9 @@ impl Run {
     #[must_use]
     pub fn into_new_run(mut self) -> Self {
         if let ProtocolSettings::Classic(settings) = &mut self.protocol
-            && settings.off.revision() != Revision::Repairing
+            && settings.options.revision() != Revision::Repairing
         {
-            settings.off.set_pipelining(false);
+            settings.options.set_pipelining(false);
         }
         self.with_latest_behaviour()
     }
@@ -170,7 +170,7 @@ impl Run {
                 &[Behaviour::V4, Behaviour::V1]
             }
             ProtocolSettings::Classic(settings)
-                if settings.off.revision() == Revision::Unspecified
+                if settings.options.revision() == Revision::Unspecified
                     && self.is_recorded()
                     && self.can_lose_entries() =>
             {
@@ -190,7 +190,7 @@ impl Run {
     fn with_behaviour(mut self, kraft_revision: Behaviour, raft_revision: Revision) -> Self {
         match &mut self.protocol {
             ProtocolSettings::KRaft(settings) => settings.behaviour = kraft_revision,
-            ProtocolSettings::Classic(settings) => settings.off.set_revision(raft_revision),
+            ProtocolSettings::Classic(settings) => settings.options.set_revision(raft_revision),
         }
         self
     }

@@ -69,20 +69,20 @@ impl Code {
 
 /// An error in external input.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
-#[error("{path}: {says}")]
+#[error("{path}: {message}")]
 pub struct InputError {
     /// The category of the error.
     pub code: Code,
     /// The path of the field.
     pub path: String,
     /// The message, written for the user who has to correct the input.
-    pub says: String,
+    pub message: String,
 }
 
 impl InputError {
     /// Creates an error for the field at `path`.
-    pub fn new(code: Code, path: impl Into<String>, says: impl Into<String>) -> Self {
-        Self { code, path: path.into(), says: says.into() }
+    pub fn new(code: Code, path: impl Into<String>, message: impl Into<String>) -> Self {
+        Self { code, path: path.into(), message: message.into() }
     }
 }
 
@@ -228,9 +228,9 @@ pub fn validate_command(path: &str, command: &Command, replicas: u8) -> Result<(
             check_node("replica", *replica)?;
             check_duration(&format!("{path}.duration_us"), *duration_us)
         }
-        Command::ChangeMembers { replica, who, .. } => {
+        Command::ChangeMembers { replica, nodes, .. } => {
             check_node("replica", *replica)?;
-            who.iter().try_for_each(|id| check_node("who", id))
+            nodes.iter().try_for_each(|id| check_node("who", id))
         }
         Command::Transfer { replica, to } => {
             check_node("replica", *replica)?;
@@ -338,12 +338,15 @@ fn check_classic(path: &str, settings: &ClassicSettings) -> Result<(), InputErro
 /// the other settings. `raft.off` holds both, as well as the disabled rules.
 fn check_variants(raft: &ClassicSettings, replicas: u8) -> Result<(), InputError> {
     let conflict = |field: &str, message: String| contradiction(format!("protocol.classic.{field}"), message);
-    for variant in raft.off.variants() {
+    for variant in raft.options.variants() {
         // The rule that this variant alters must be neither altered by another one nor disabled.
         let rule = variant.standard_rule();
-        let rival_variants =
-            raft.off.variants().filter(|&other| other != variant && other.standard_rule() == rule).map(Variant::name);
-        let disabled_rules = raft.off.iter().map(Rule::name).filter(|&name| rule.switch == Some(name));
+        let rival_variants = raft
+            .options
+            .variants()
+            .filter(|&other| other != variant && other.standard_rule() == rule)
+            .map(Variant::name);
+        let disabled_rules = raft.options.iter().map(Rule::name).filter(|&name| rule.switch == Some(name));
         if let Some(other) = rival_variants.chain(disabled_rules).next() {
             return conflict("variants", format!("{} and {other} change the same rule", variant.name()));
         }
@@ -355,7 +358,7 @@ fn check_variants(raft: &ClassicSettings, replicas: u8) -> Result<(), InputError
             return conflict("variants", message);
         }
     }
-    let Some(quorum) = raft.off.quorum() else { return Ok(()) };
+    let Some(quorum) = raft.options.quorum() else { return Ok(()) };
     check_range("protocol.classic.quorum.election", quorum.election.into(), 1, replicas.into())?;
     check_range("protocol.classic.quorum.commit", quorum.commit.into(), 1, replicas.into())?;
     if !raft.newcomers.is_empty() {

@@ -21,7 +21,7 @@ pub enum ActError {
     #[error(transparent)]
     Command(#[from] CommandError),
     /// The command is invalid, or exceeds a limit of the run.
-    #[error("{message}", message = .0.says)]
+    #[error("{message}", message = .0.message)]
     Input(#[from] InputError),
     /// The command would start a branch beyond [`BRANCHES_MAX`].
     #[error("the limit of {BRANCHES_MAX} branches has been reached; remove one first")]

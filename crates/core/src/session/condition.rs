@@ -243,14 +243,14 @@ impl Session {
             }),
             Condition::Vanished => (0..).zip(sim.clients()).any(|(client, client_state)| {
                 client_state.requests().any(|request| {
-                    // `request.taken` lists the log entries that were created for it. `fate` tells what became of one.
+                    // `request.appended_at` lists the log entries that were created for it. `fate` tells what became of one.
                     let is_gone = |&appended_entry: &_| {
                         matches!(
                             fate(sim, client, request.number, appended_entry),
                             RequestResult::Lost | RequestResult::Overwritten
                         )
                     };
-                    request.taken.iter().any(is_gone)
+                    request.appended_at.iter().any(is_gone)
                 })
             }),
             Condition::Value { node, x } => node_satisfies(node, &|id| {
@@ -267,7 +267,7 @@ impl Session {
             }
             Condition::Restarted => sim.ids().all(|id| {
                 sim.replica(id).is_some()
-                    && new_marks().any(|mark| mark.replica == id && mark.what == MarkKind::Stopped)
+                    && new_marks().any(|mark| mark.replica == id && mark.kind == MarkKind::Stopped)
             }),
             Condition::NothingLeft => self.next_due_us() == crate::executor::NEVER,
             Condition::Next(jump) => {
@@ -294,17 +294,17 @@ impl Session {
         if has_commands || self.has_busy_client() || sim.leader().is_none() {
             return self.next_due_us() == crate::executor::NEVER;
         }
-        // The last arrival of a message, ignoring those that the user holds or that wait at a paused node (`door_us`).
+        // The last arrival of a message, ignoring those that the user holds or that wait at a paused node.
         let last_arrival_us = sim
             .flights()
-            .filter(|(_, flight)| flight.held.is_none() && flight.door_us.is_none())
+            .filter(|(_, flight)| flight.held.is_none() && flight.paused_arrival_us.is_none())
             .map(|(key, _)| key.at_us)
             .max();
         let quiet_us = 2 * sim.settings().protocol.longest_timeout_us();
         let end_us = last_arrival_us.unwrap_or(0).max(sim.now_us()).saturating_add(quiet_us);
         // Nodes report their decisions as notes. Routine ones have the category `Other`.
-        let is_progress = |event: &TraceEvent| match event.what {
-            TraceEventKind::Note(note) => note.summary().theme != NoteCategory::Other,
+        let is_progress = |event: &TraceEvent| match event.kind {
+            TraceEventKind::Note(note) => note.summary().category != NoteCategory::Other,
             _ => false,
         };
         let mut lookahead = sim.clone();
@@ -328,7 +328,7 @@ impl Session {
         let previous_election =
             marks.iter().take_while(|mark| mark.step < last_election.step).filter(is_election).last()?;
         let ends_leadership = |mark: &&Mark| {
-            let is_end = matches!(mark.what, MarkKind::Stopped | MarkKind::Became { .. });
+            let is_end = matches!(mark.kind, MarkKind::Stopped | MarkKind::Became { .. });
             is_end && mark.replica == previous_election.replica && mark.step > previous_election.step
         };
         // An old leader may still lead when the next one is elected.

@@ -36,7 +36,7 @@ struct Campaign {
 /// Whether a message is a vote request from `node` or a response to it, and its receiver is not paused.
 fn is_vote_message(sim: &Sim, node: ReplicaId, message: FlightName) -> bool {
     sim.flights().any(|(key, flight)| {
-        let candidate = if flight.message.summary().verdict == Verdict::Asks { key.from } else { key.to };
+        let candidate = if flight.message.summary().verdict == Verdict::Request { key.from } else { key.to };
         (key.from, key.to, key.number, key.is_copy) == message
             && candidate == node
             && !sim.is_paused(key.to)
@@ -242,7 +242,7 @@ impl Session {
                         // A node that is shutting down resigns in the event that elects it.
                         let mut marks = campaign.session.marks().iter().filter(|mark| mark.step > self.position());
                         let has_won = marks.any(|mark| {
-                            mark.replica == node && matches!(mark.what, MarkKind::Became { role: RoleKind::Leader, .. })
+                            mark.replica == node && matches!(mark.kind, MarkKind::Became { role: RoleKind::Leader, .. })
                         });
                         (has_won == should_win && campaign.session.position() > self.position())
                             .then_some(campaign.session)

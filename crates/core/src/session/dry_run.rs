@@ -17,7 +17,7 @@ pub(crate) struct DryRun {
 
 /// The node that the last event has elected, and its term.
 pub(crate) fn just_elected(sim: &Sim) -> Option<(ReplicaId, u32)> {
-    sim.last_step().iter().find_map(|event| match event.what {
+    sim.last_step().iter().find_map(|event| match event.kind {
         TraceEventKind::Note(note) => note
             .role_change()
             .filter(|change| change.to == RoleKind::Leader)

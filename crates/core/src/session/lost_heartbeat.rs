@@ -36,7 +36,7 @@ struct Loss {
 
 /// A leader repeats unacknowledged entries in place of a heartbeat.
 fn is_heartbeat(summary: MessageSummary<AnyKind>) -> bool {
-    matches!(summary.traffic(), Traffic::Quiet | Traffic::Entries)
+    matches!(summary.traffic(), Traffic::Heartbeats | Traffic::Entries)
 }
 
 impl Session {
@@ -73,16 +73,16 @@ impl Session {
     fn recent_stop(&self, position: u64, node: ReplicaId) -> Option<u64> {
         let past_marks = &self.marks()[..self.marks().partition_point(|mark| mark.step <= position)];
         let mut new_marks = past_marks.iter().rev().take_while(|mark| mark.step + FAULT_AGE_STEPS_MAX > position);
-        Some(new_marks.find(|mark| mark.replica == node && mark.what == MarkKind::Stopped)?.step)
+        Some(new_marks.find(|mark| mark.replica == node && mark.kind == MarkKind::Stopped)?.step)
     }
 
     fn loss_in(&self, position: u64, event: &TraceEvent) -> Option<Loss> {
-        let (from, to, summary, (fault_position, obstacle)) = match event.what {
-            TraceEventKind::Sent { to, summary, fate: outcome @ (SendOutcome::Cut | SendOutcome::Lost), .. } => {
+        let (from, to, summary, (fault_position, obstacle)) = match event.kind {
+            TraceEventKind::Sent { to, summary, outcome: outcome @ (SendOutcome::Cut | SendOutcome::Lost), .. } => {
                 (event.replica, to, summary, self.link_fault(position, (event.replica, to), outcome)?)
             }
             // A response to a node that has crashed since its request tells nobody anything.
-            TraceEventKind::Delivered { from, summary, is_wasted: true, .. } if summary.verdict == Verdict::Asks => {
+            TraceEventKind::Delivered { from, summary, is_wasted: true, .. } if summary.verdict == Verdict::Request => {
                 let stop_position = self.recent_stop(position, event.replica)?;
                 (from, event.replica, summary, (stop_position, HeartbeatObstacle::ReceiverDown))
             }
@@ -100,7 +100,7 @@ impl Session {
     /// The heartbeats that are lost in a step. Those that an action has sent, such as a write, are part of that action.
     fn losses_at(&self, position: u64) -> impl Iterator<Item = Loss> {
         let events = self.trace_at(position).unwrap_or_default();
-        let is_action = |event: &TraceEvent| match event.what {
+        let is_action = |event: &TraceEvent| match event.kind {
             TraceEventKind::Command(command) => {
                 !matches!(command, Command::RunNow { event: EventName::Delivery { .. } })
             }

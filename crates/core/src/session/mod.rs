@@ -307,7 +307,7 @@ impl Session {
     pub fn sent(&self) -> impl Iterator<Item = &TraceEvent> {
         let position = self.begun();
         let past_steps = self.traces().take_while(move |&(step, _)| step <= position);
-        past_steps.flat_map(|(_, trace)| trace).filter(|event| matches!(event.what, TraceEventKind::Sent { .. }))
+        past_steps.flat_map(|(_, trace)| trace).filter(|event| matches!(event.kind, TraceEventKind::Sent { .. }))
     }
 
     /// The cluster before the last step; `None` while the run plays.
@@ -395,12 +395,12 @@ impl Session {
     /// Whether any message is in flight at the playhead. Messages that are held or queued at a paused node do not
     /// count.
     #[must_use]
-    pub fn is_anything_flying(&self) -> bool {
+    pub fn has_messages_in_flight(&self) -> bool {
         let now_us = self.playhead_us;
         let is_in_flight = |held: Option<(u64, u64)>, queued_us: Option<u64>| {
             held.is_none() && queued_us.is_none_or(|at_us| at_us > now_us)
         };
-        self.sim().flights().any(|(_, flight)| is_in_flight(flight.held, flight.door_us))
+        self.sim().flights().any(|(_, flight)| is_in_flight(flight.held, flight.paused_arrival_us))
             || !self.lost_flights.is_empty()
     }
 
@@ -565,7 +565,7 @@ const REPLAY_STEPS_AFTER: u64 = 200;
 
 fn collect_lost(lost_flights: &mut Vec<LostFlight>, trace: &[TraceEvent]) {
     for event in trace {
-        if let TraceEventKind::Sent { at_us, fate: SendOutcome::Lost | SendOutcome::Cut, .. } = event.what {
+        if let TraceEventKind::Sent { at_us, outcome: SendOutcome::Lost | SendOutcome::Cut, .. } = event.kind {
             lost_flights.push(LostFlight { sent: *event, at_us });
         }
     }

@@ -42,10 +42,10 @@ impl Jump {
     /// Whether a [`Mark`], the history's entry for a notable event, is of this kind.
     pub(super) fn matches_mark(self, mark: &Mark) -> bool {
         match self {
-            Self::RoleChange => matches!(mark.what, MarkKind::Became { .. }),
-            Self::Election => matches!(mark.what, MarkKind::Became { role: RoleKind::Leader, .. }),
-            Self::Commit => matches!(mark.what, MarkKind::Committed { .. }),
-            Self::Fault => matches!(mark.what, MarkKind::Fault | MarkKind::Stopped | MarkKind::Broken),
+            Self::RoleChange => matches!(mark.kind, MarkKind::Became { .. }),
+            Self::Election => matches!(mark.kind, MarkKind::Became { role: RoleKind::Leader, .. }),
+            Self::Commit => matches!(mark.kind, MarkKind::Committed { .. }),
+            Self::Fault => matches!(mark.kind, MarkKind::Fault | MarkKind::Stopped | MarkKind::Violation),
             Self::Message | Self::Timer => false,
         }
     }
@@ -54,7 +54,7 @@ impl Jump {
     pub(super) fn matches_last_step(self, session: &Session) -> bool {
         session.last_step().iter().any(|event| {
             matches!(
-                (self, event.what),
+                (self, event.kind),
                 (Self::Message, TraceEventKind::Delivered { .. }) | (Self::Timer, TraceEventKind::Fired { .. })
             )
         })

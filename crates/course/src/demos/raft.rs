@@ -39,7 +39,7 @@ pub fn settings(cluster: &Cluster, disabled_rule: Option<Rule>) -> ClassicSettin
     raft.newcomers = ReplicaSet::first(cluster.node_count).without(ReplicaSet::first(cluster.voter_count));
     (cluster.configure)(&mut raft);
     if let Some(rule) = disabled_rule {
-        raft.off.set(rule, true);
+        raft.options.set(rule, true);
     }
     raft
 }

@@ -60,7 +60,7 @@ impl Script {
     }
 
     pub fn change_members(&mut self, leader: u8, change: MemberChange, nodes: &[u8]) {
-        self.act(Command::ChangeMembers { replica: id(leader), how: change, who: ids(nodes).collect() });
+        self.act(Command::ChangeMembers { replica: id(leader), change, nodes: ids(nodes).collect() });
     }
 
     /// Makes the first task in a node's executor queue fail, and claims that the fault handler stops the node.

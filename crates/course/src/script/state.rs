@@ -76,7 +76,7 @@ impl Script {
     /// A leader's nextIndex and matchIndex for a follower.
     pub fn next_and_match_index(&self, leader: u8, follower: u8) -> Option<(u64, u64)> {
         let Role::Leader { progress, .. } = self.raft_replica(leader)?.role() else { return None };
-        progress.get(id(follower)).map(|progress| (progress.next, progress.matched))
+        progress.get(id(follower)).map(|progress| (progress.next_index, progress.match_index))
     }
 
     /// The last Raft message in flight on a link.
@@ -89,7 +89,7 @@ impl Script {
 
     /// Whether a node recorded this [`Note`], the reason for something that it did, in the last event.
     pub fn has_noted(&self, note: Note) -> bool {
-        self.session.last_step().iter().any(|event| event.what == TraceEventKind::Note(Either::Classic(note)))
+        self.session.last_step().iter().any(|event| event.kind == TraceEventKind::Note(Either::Classic(note)))
     }
 
     /// The tasks in a node's executor queue, with their deadlines in microseconds.

@@ -119,7 +119,7 @@ impl Event {
     fn has_happened(self, session: &Session, decision: Option<Decision>) -> bool {
         let sim = session.sim();
         let has_event = |node, predicate: &dyn Fn(TraceEventKind) -> bool| {
-            sim.last_step().iter().any(|event| event.replica == id(node) && predicate(event.what))
+            sim.last_step().iter().any(|event| event.replica == id(node) && predicate(event.kind))
         };
         let took_role = |node, role| {
             has_event(node, &|kind| match kind {
@@ -130,7 +130,7 @@ impl Event {
         let has_command = |predicate: &dyn Fn(Command) -> bool| {
             sim.last_step()
                 .iter()
-                .any(|event| matches!(event.what, TraceEventKind::Command(command) if predicate(command)))
+                .any(|event| matches!(event.kind, TraceEventKind::Command(command) if predicate(command)))
         };
         match self {
             Self::SameMoment => true,

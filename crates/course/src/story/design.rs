@@ -37,8 +37,9 @@ impl ProtocolDesign {
     /// A design with none of the rules that the story invents, so that no hidden rule decides a result.
     pub fn naive(node_count: u8, vocabulary: Vocabulary) -> Self {
         let invented_rules = [Rule::OneVote, Rule::CompareLogs, Rule::CheckPrev, Rule::CountOwnTerm];
-        let mut run =
-            raft_with_timeouts(node_count, |raft| invented_rules.into_iter().for_each(|rule| raft.off.set(rule, true)));
+        let mut run = raft_with_timeouts(node_count, |raft| {
+            invented_rules.into_iter().for_each(|rule| raft.options.set(rule, true))
+        });
         run.links = link_with_latency(LATENCY_MS, LATENCY_MS);
         Self { run, vocabulary }.with_timeout_ms(NEVER_MS)
     }
@@ -56,17 +57,17 @@ impl ProtocolDesign {
 
     /// Enables a rule, by removing it from the set of those that are `off`.
     pub fn with_rule(&self, rule: Rule) -> Self {
-        self.configure(|raft| raft.off.set(rule, false))
+        self.configure(|raft| raft.options.set(rule, false))
     }
 
     /// Uses a faulty variant of a rule, such as “the longest log wins”.
     pub fn with_variant(&self, variant: Variant) -> Self {
-        self.configure(|raft| raft.off.set_variant(variant, true))
+        self.configure(|raft| raft.options.set_variant(variant, true))
     }
 
     /// Sets how many nodes it takes to elect a leader, and to commit an entry.
     pub fn with_quorums(&self, election_quorum: u8, commit_quorum: u8) -> Self {
-        self.configure(|raft| raft.off.set_quorum(Some(Quorum::new(election_quorum, commit_quorum))))
+        self.configure(|raft| raft.options.set_quorum(Some(Quorum::new(election_quorum, commit_quorum))))
     }
 
     pub fn with_timeout_ms(&self, ms: u32) -> Self {

@@ -125,8 +125,8 @@ impl ProtocolSettings {
                 if settings.newcomers.is_empty()
                     && settings.snapshot_every == 0
                     && settings.reads == classic::Reads::Index
-                    && settings.off.has_pipelining()
-                    && settings.off.revision() != classic::Revision::Repairing =>
+                    && settings.options.has_pipelining()
+                    && settings.options.revision() != classic::Revision::Repairing =>
             {
                 self.clone()
             }
@@ -175,7 +175,7 @@ impl ProtocolSettings {
                 let mut rules = settings.rules;
                 kraft::Rules::NEEDED.into_iter().filter(|name| rules.needed(name) == Some(&mut false)).collect()
             }
-            Self::Classic(settings) => settings.off.iter().map(classic::Rule::name).collect(),
+            Self::Classic(settings) => settings.options.iter().map(classic::Rule::name).collect(),
         }
     }
 
@@ -189,7 +189,7 @@ impl ProtocolSettings {
             }
             Self::Classic(settings) => {
                 if let Some(known) = classic::Rule::ALL.into_iter().find(|known| known.name() == rule) {
-                    settings.off.set(known, !is_on);
+                    settings.options.set(known, !is_on);
                 }
             }
         }

@@ -18,7 +18,7 @@ pub const QUORUM: &str = "quorum";
 impl ProtocolSettings {
     const fn options(&self) -> Option<RuleOptions> {
         match self {
-            Self::Classic(settings) => Some(settings.off),
+            Self::Classic(settings) => Some(settings.options),
             Self::KRaft(_) => None,
         }
     }
@@ -45,7 +45,7 @@ impl ProtocolSettings {
     /// Selects the variant, or disables the rule, that has this name. Returns false if the protocol has neither.
     pub fn apply_change(&mut self, name: &str) -> bool {
         if let (Self::Classic(settings), Some(variant)) = (&mut *self, Variant::named(name)) {
-            settings.off.set_variant(variant, true);
+            settings.options.set_variant(variant, true);
             return true;
         }
         self.switch(name, false);
@@ -56,8 +56,8 @@ impl ProtocolSettings {
     pub fn clear_changes(&mut self) {
         self.switched_off().into_iter().for_each(|rule| self.switch(rule, true));
         if let Self::Classic(settings) = self {
-            Variant::ALL.iter().for_each(|&variant| settings.off.set_variant(variant, false));
-            settings.off.set_quorum(None);
+            Variant::ALL.iter().for_each(|&variant| settings.options.set_variant(variant, false));
+            settings.options.set_quorum(None);
         }
     }
 
@@ -93,7 +93,7 @@ impl ProtocolSettings {
     /// Sets separate quorum sizes. Returns false if the protocol does not support them.
     pub const fn set_quorum(&mut self, quorum: Quorum) -> bool {
         let Self::Classic(settings) = self else { return false };
-        settings.off.set_quorum(Some(quorum));
+        settings.options.set_quorum(Some(quorum));
         true
     }
 

@@ -85,7 +85,7 @@ pub(super) fn push(rule: &'static ProtocolRule, passed: Option<bool>, values: &[
         Operand::Signed(number) => (name, Value::Signed(number)),
         Operand::Node(id) => (name, Value::Node(id)),
         Operand::Nodes(ids) => (name, Value::Nodes(ids)),
-        Operand::Flag(is_set) => (name, Value::Yes(is_set)),
+        Operand::Flag(is_set) => (name, Value::Bool(is_set)),
         Operand::Word(word) => (name, Value::Word(word)),
     };
     let values = values.iter().map(|group| group.iter().map(value).collect()).collect();

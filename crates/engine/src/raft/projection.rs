@@ -59,13 +59,13 @@ pub struct Votes {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Verdict {
     /// A request, which has no outcome.
-    Asks,
+    Request,
     /// A response that grants a vote, a read index or a voter change, or reports success to a client.
     Granted,
     /// A response that rejects the request.
     Refused,
     /// Any other successful response, such as an AppendEntries acknowledgement or a Fetch response with records.
-    Plain,
+    Acknowledged,
 }
 
 /// The data that is needed to draw a message.
@@ -141,7 +141,7 @@ pub enum Value {
     /// Replicas in order of preference.
     Ranked(Vec<ReplicaId>),
     /// A boolean.
-    Yes(bool),
+    Bool(bool),
     /// A name that the protocol defines, such as the name of a role.
     Word(&'static str),
     /// The key-value pairs of a state machine.
@@ -182,13 +182,13 @@ pub enum Traffic {
     /// Vote and pre-vote requests and responses, and leadership transfers.
     Votes = 0,
     /// KRaft's announcement of a new leader (BeginQuorumEpoch), voter changes and ApiVersions, with their responses.
-    Leading = 1,
+    QuorumControl = 1,
     /// KRaft's announcement that a leader has resigned (EndQuorumEpoch), and its response.
-    Ending = 2,
+    Resignation = 2,
     /// Replication of entries and snapshots.
     Entries = 3,
     /// Heartbeats and their acknowledgements, Fetch requests, and Fetch responses without records.
-    Quiet = 4,
+    Heartbeats = 4,
     /// Client requests and responses, including ReadIndex.
     Clients = 5,
 }
@@ -232,9 +232,9 @@ pub enum NoteCategory {
     /// The log changed, other than by truncation.
     Log,
     /// Entries that conflict with the leader's log were truncated.
-    Cut,
+    Truncation,
     /// A client's write was accepted.
-    Taken,
+    WriteAccepted,
     /// A membership change progressed, completed or failed.
     Voters,
     /// A snapshot was taken, transferred or installed.
@@ -249,7 +249,7 @@ pub enum NoteCategory {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct NoteSummary {
     /// The category.
-    pub theme: NoteCategory,
+    pub category: NoteCategory,
     /// The importance; 0 is the lowest.
     pub weight: u8,
 }

@@ -21,14 +21,14 @@ pub enum Fault {
         high_watermark: u64,
     },
     /// The high watermark would have decreased.
-    HighWatermarkBack {
+    HighWatermarkDecrease {
         /// The current high watermark.
         from: u64,
         /// The lower value that was received.
         to: u64,
     },
     /// KRaft: a peer rejected this replica's request as invalid.
-    RequestCalledInvalid,
+    InvalidRequest,
     /// KRaft: the leader sent a snapshot chunk that was not requested, or a snapshot that is not ahead of this
     /// replica's log.
     SnapshotMismatch,
@@ -54,17 +54,17 @@ pub enum UserRequest {
         value: u64,
         count: u8,
     },
-    /// Change the cluster membership: apply the operation `how` to the nodes `who`. KRaft adds or removes one voter at
+    /// Change the cluster membership: apply `change` to `nodes`. KRaft adds or removes one voter at
     /// a time.
-    ChangeMembers { how: MemberChange, who: ReplicaSet },
+    ChangeMembers { change: MemberChange, nodes: ReplicaSet },
     /// Transfer leadership to the node `to`, or to the most up-to-date voter if `to` is `None`. Only the paper's Raft
     /// supports this.
     Transfer { to: Option<ReplicaId> },
-    /// Execute the client request `ask`, and respond with a [`ClientResponse`]. Only the paper's Raft supports this.
+    /// Execute a client's request, and respond with a [`ClientResponse`]. Only the paper's Raft supports this.
     Ask {
         /// The request id, which matches the response to the request.
         ticket: u32,
-        ask: StateMachineRequest,
+        request: StateMachineRequest,
     },
     /// Take a snapshot of the state machine and compact the log.
     TakeSnapshot,
@@ -166,16 +166,16 @@ impl UserRequest {
                 out.u64(value);
                 out.u8(count);
             }
-            Self::ChangeMembers { how: change, who } => {
+            Self::ChangeMembers { change, nodes } => {
                 out.u8(3);
                 out.u8(change as u8);
-                out.u32(who.0);
+                out.u32(nodes.0);
             }
             Self::Transfer { to } => {
                 out.u8(6);
                 out.u8(to.map_or(u8::MAX, |id| id.0));
             }
-            Self::Ask { ticket, ask: request } => {
+            Self::Ask { ticket, request } => {
                 out.u8(7);
                 out.u32(ticket);
                 request.encode(out);

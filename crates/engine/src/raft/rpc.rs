@@ -12,27 +12,27 @@ impl AnyKind {
         Some(match self {
             Either::Classic(kind) => match kind {
                 Raft::PreVote => "PreVote",
-                Raft::RequestVote | Raft::Vote => "RequestVote",
-                Raft::AppendEntries | Raft::Heartbeat | Raft::Appended => "AppendEntries",
-                Raft::InstallSnapshot | Raft::Stored => "InstallSnapshot",
+                Raft::RequestVote | Raft::RequestVoteResponse => "RequestVote",
+                Raft::AppendEntries | Raft::Heartbeat | Raft::AppendEntriesResponse => "AppendEntries",
+                Raft::InstallSnapshot | Raft::InstallSnapshotResponse => "InstallSnapshot",
                 Raft::TimeoutNow => "TimeoutNow",
                 Raft::Transfer => "TransferLeader",
-                Raft::ReadIndex | Raft::ReadIndexAnswer => "ReadIndex",
+                Raft::ReadIndex | Raft::ReadIndexResponse => "ReadIndex",
                 Raft::Client => return None,
             },
             Either::KRaft(kind) => match kind {
                 Kafka::PreVote => "PreVote",
-                Kafka::Vote | Kafka::VoteAnswer => "Vote",
-                Kafka::BeginQuorumEpoch | Kafka::BeginQuorumEpochAnswer => "BeginQuorumEpoch",
-                Kafka::EndQuorumEpoch | Kafka::EndQuorumEpochAnswer => "EndQuorumEpoch",
-                Kafka::Fetch | Kafka::FetchAnswer => "Fetch",
-                Kafka::FetchSnapshot | Kafka::FetchSnapshotAnswer => "FetchSnapshot",
-                Kafka::ChangeVoters(change) | Kafka::ChangeVotersAnswer(change) => match change {
+                Kafka::Vote | Kafka::VoteResponse => "Vote",
+                Kafka::BeginQuorumEpoch | Kafka::BeginQuorumEpochResponse => "BeginQuorumEpoch",
+                Kafka::EndQuorumEpoch | Kafka::EndQuorumEpochResponse => "EndQuorumEpoch",
+                Kafka::Fetch | Kafka::FetchResponse => "Fetch",
+                Kafka::FetchSnapshot | Kafka::FetchSnapshotResponse => "FetchSnapshot",
+                Kafka::ChangeVoters(change) | Kafka::ChangeVotersResponse(change) => match change {
                     ChangeKind::Add => "AddVoter",
                     ChangeKind::Remove => "RemoveVoter",
                     ChangeKind::Update => "UpdateVoter",
                 },
-                Kafka::ApiVersions | Kafka::ApiVersionsAnswer => "ApiVersions",
+                Kafka::ApiVersions | Kafka::ApiVersionsResponse => "ApiVersions",
                 Kafka::Client => return None,
             },
         })

@@ -47,7 +47,7 @@ pub enum EventName {
         /// The client's index, from 0.
         client: u8,
         /// Which of the client's timers it is.
-        alarm: ClientTimer,
+        timer: ClientTimer,
         /// How many times the timer has been armed.
         number: u32,
     },
@@ -149,9 +149,9 @@ pub enum Command {
         /// The leader.
         replica: ReplicaId,
         /// The type of change, such as adding voters.
-        how: MemberChange,
+        change: MemberChange,
         /// The nodes to which the change applies.
-        who: ReplicaSet,
+        nodes: ReplicaSet,
     },
     /// Requests a leadership transfer.
     Transfer {
@@ -160,9 +160,9 @@ pub enum Command {
         /// The target. With `None`, the leader chooses the most up-to-date voter.
         to: Option<ReplicaId>,
     },
-    /// Submits `ask`, a read, an increment or a session registration, directly to a replica. No simulated client is
+    /// Submits a read, an increment or a session registration directly to a replica. No simulated client is
     /// involved, and the request bypasses the network.
-    Ask { replica: ReplicaId, ask: StateMachineRequest },
+    Ask { replica: ReplicaId, request: StateMachineRequest },
     /// Makes a replica write a snapshot and discard the entries that it covers.
     TakeSnapshot { replica: ReplicaId },
     /// Asks a KRaft leader to upgrade to kraft.version 1, which stores the voter set in the log so that it can change.

@@ -45,16 +45,16 @@ impl Input {
 }
 
 const fn is_task(event: &TraceEvent) -> bool {
-    matches!(event.what, TraceEventKind::Task { .. })
+    matches!(event.kind, TraceEventKind::Task { .. })
 }
 
 const fn is_trigger(event: &TraceEvent) -> bool {
-    matches!(event.what, TraceEventKind::Command(_) | TraceEventKind::Delivered { .. } | TraceEventKind::Fired { .. })
+    matches!(event.kind, TraceEventKind::Command(_) | TraceEventKind::Delivered { .. } | TraceEventKind::Fired { .. })
 }
 
 /// The kind of input that a trigger gives to a node, if any.
 fn source_of(trigger: &TraceEvent) -> Option<InputSource> {
-    Some(match trigger.what {
+    Some(match trigger.kind {
         TraceEventKind::Delivered { from, .. } if client_number(from).is_none() => InputSource::Message(from),
         TraceEventKind::Command(Command::RunNow { event: EventName::Timer { .. } }) => InputSource::Timer,
         TraceEventKind::Delivered { .. }
@@ -75,10 +75,10 @@ fn source_of(trigger: &TraceEvent) -> Option<InputSource> {
 /// Separates the effects of a task's state poll from those of the message that the task handled next.
 fn split_task(effects: &[TraceEvent], message: MessageInTask) -> (Vec<TraceEvent>, Vec<TraceEvent>) {
     let is_sent_to_node =
-        |event: &TraceEvent| matches!(event.what, TraceEventKind::Sent { to, .. } if client_number(to).is_none());
+        |event: &TraceEvent| matches!(event.kind, TraceEventKind::Sent { to, .. } if client_number(to).is_none());
     let send_count = effects.iter().filter(|event| is_sent_to_node(event)).count();
     let (mut poll_notes, mut poll_sends) = (0..message.earlier_notes, message.later_sends..send_count);
-    effects.iter().partition(|event| match event.what {
+    effects.iter().partition(|event| match event.kind {
         TraceEventKind::Note(_) => poll_notes.next().is_some(),
         _ => is_sent_to_node(event) && poll_sends.next().is_some(),
     })
@@ -111,7 +111,7 @@ impl Grouping {
     fn add_poll(&mut self, task: TraceEvent, effects: &[TraceEvent]) {
         // A timer without a delay only continues the work of the input that armed it.
         let is_timer_task =
-            matches!(task.what, TraceEventKind::Task { kind: TaskKind::Timer(_), queued_for_us: 1.., .. });
+            matches!(task.kind, TraceEventKind::Task { kind: TaskKind::Timer(_), queued_for_us: 1.., .. });
         let is_timeout = notes_of(effects).any(|note| is_timer_task || note.is_timeout());
         if is_timeout && self.current.source != InputSource::Timer {
             self.begin(InputSource::Timer, false);
@@ -121,7 +121,7 @@ impl Grouping {
 
     fn add_tasks(&mut self, trace: &[TraceEvent]) {
         for (index, &task) in trace.iter().enumerate() {
-            let TraceEventKind::Task { number, kind, queued_for_us, message: located_message } = task.what else {
+            let TraceEventKind::Task { number, kind, queued_for_us, message: located_message } = task.kind else {
                 continue;
             };
             let (earlier, later) = (&trace[..index], &trace[index + 1..]);
@@ -139,8 +139,8 @@ impl Grouping {
             let halves =
                 located_message.filter(|message| message.follows_poll).map(|message| split_task(effects, message));
             if let Some((poll_effects, _)) = &halves {
-                let what = TraceEventKind::Task { number, kind: TaskKind::PollState, queued_for_us, message: None };
-                self.add_poll(TraceEvent { what, ..task }, poll_effects);
+                let kind = TraceEventKind::Task { number, kind: TaskKind::PollState, queued_for_us, message: None };
+                self.add_poll(TraceEvent { kind, ..task }, poll_effects);
             }
             let has_waited = located_message.is_some_and(|message| message.has_waited) || later.iter().any(is_trigger);
             self.begin(source, has_waited);
@@ -153,14 +153,14 @@ impl Grouping {
 #[must_use]
 pub fn inputs_of(trace: &[TraceEvent]) -> Vec<Input> {
     let (disk_notes, events): (Vec<TraceEvent>, Vec<TraceEvent>) =
-        trace.iter().partition(|event| matches!(event.what, TraceEventKind::Disk(_)));
+        trace.iter().partition(|event| matches!(event.kind, TraceEventKind::Disk(_)));
     let mut grouping = Grouping::default();
     let before_tasks = events.iter().take_while(|event| !is_task(event));
     grouping.current.events.extend(before_tasks.filter(|event| !is_trigger(event)));
     grouping.add_tasks(&events);
     let trigger = events.iter().rfind(|event| is_trigger(event));
     let is_own = |input: &Input| Some(input.source) == trigger.and_then(source_of) && !input.has_waited;
-    let is_delivery = trigger.is_some_and(|event| matches!(event.what, TraceEventKind::Delivered { .. }));
+    let is_delivery = trigger.is_some_and(|event| matches!(event.kind, TraceEventKind::Delivered { .. }));
     // The delivered message may still be in the queue, for example because an earlier input has started a sync.
     let is_still_queued =
         is_delivery && grouping.stage_count > 0 && !grouping.finished.iter().chain([&grouping.current]).any(is_own);
@@ -174,7 +174,7 @@ pub fn inputs_of(trace: &[TraceEvent]) -> Vec<Input> {
     inputs[own_index].is_trigger = true;
     // A command that makes a task fail is told together with the failure.
     let fails_task =
-        trigger.is_some_and(|event| matches!(event.what, TraceEventKind::Command(Command::FailTask { .. })));
+        trigger.is_some_and(|event| matches!(event.kind, TraceEventKind::Command(Command::FailTask { .. })));
     let told_index = if fails_task { last_index } else { own_index };
     inputs[told_index].events.splice(..0, events.iter().copied().filter(is_trigger));
     inputs[last_index].events.extend(disk_notes);

@@ -23,7 +23,7 @@ impl fmt::Display for EventName {
                 write!(f, " #{number}")
             }
             Self::Task { replica, number } => write!(f, "task {replica} #{number}"),
-            Self::Client { client, alarm: timer, number } => {
+            Self::Client { client, timer, number } => {
                 write!(f, "client {} {} #{number}", client + 1, client_timer_label(timer))
             }
         }
@@ -90,7 +90,7 @@ mod tests {
             (timer(TimerKind::Election, None), "timer 3 election timeout #4"),
             (timer(TimerKind::Request, Some(one)), "timer 3 request timeout for node 1 #4"),
             (EventName::Task { replica: three, number: 9 }, "task 3 #9"),
-            (EventName::Client { client: 0, alarm: ClientTimer::Next, number: 5 }, "client 1 next request #5"),
+            (EventName::Client { client: 0, timer: ClientTimer::Next, number: 5 }, "client 1 next request #5"),
         ] {
             assert_eq!(event.to_string(), name);
         }

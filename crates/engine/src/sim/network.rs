@@ -57,16 +57,16 @@ pub struct Flight {
     /// Set while the receiver is paused: the message's regular arrival time, in global microseconds. During the pause,
     /// the time in the message's [`DeliveryKey`] is [`NEVER`]. It is restored from this field when the receiver
     /// resumes.
-    pub door_us: Option<u64>,
+    pub paused_arrival_us: Option<u64>,
 }
 
 /// What the network did with a message when it was sent.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum SendOutcome {
     /// The message is in flight.
-    Flies,
+    InFlight,
     /// The message was duplicated, and both copies are in flight.
-    FliesTwice,
+    Duplicated,
     /// The message was dropped at random, or because too many are in flight.
     Lost,
     /// The message was dropped because the link is cut or crosses a partition.
@@ -157,8 +157,8 @@ impl Network {
     fn enqueue(&mut self, key: DeliveryKey, flight: Flight) {
         let must_wait = self.paused.contains(key.to) && flight.held.is_none();
         if must_wait {
-            let door_us = Some(flight.door_us.unwrap_or(key.at_us));
-            self.flights.push(DeliveryKey { at_us: NEVER, ..key }, Flight { door_us, ..flight });
+            let door_us = Some(flight.paused_arrival_us.unwrap_or(key.at_us));
+            self.flights.push(DeliveryKey { at_us: NEVER, ..key }, Flight { paused_arrival_us: door_us, ..flight });
         } else {
             self.flights.push(key, flight);
         }
@@ -193,17 +193,20 @@ impl Network {
         } else if is_full || scale(loss, PPM) < conditions.loss_ppm {
             SendOutcome::Lost
         } else if scale(duplicate, PPM) < conditions.duplicate_ppm {
-            SendOutcome::FliesTwice
+            SendOutcome::Duplicated
         } else {
-            SendOutcome::Flies
+            SendOutcome::InFlight
         };
-        if outcome == SendOutcome::FliesTwice {
+        if outcome == SendOutcome::Duplicated {
             let key = DeliveryKey { at_us: at_us + latency_us(copy_latency), to, from, number, is_copy: true };
-            self.enqueue(key, Flight { message: message.clone(), sent_us: now_us, held: None, door_us: None });
+            self.enqueue(
+                key,
+                Flight { message: message.clone(), sent_us: now_us, held: None, paused_arrival_us: None },
+            );
         }
-        if matches!(outcome, SendOutcome::Flies | SendOutcome::FliesTwice) {
+        if matches!(outcome, SendOutcome::InFlight | SendOutcome::Duplicated) {
             let key = DeliveryKey { at_us, to, from, number, is_copy: false };
-            self.enqueue(key, Flight { message, sent_us: now_us, held: None, door_us: None });
+            self.enqueue(key, Flight { message, sent_us: now_us, held: None, paused_arrival_us: None });
         }
         Sent { number, at_us, outcome }
     }
@@ -263,7 +266,7 @@ impl Network {
         if self.find(from, to, number, true).is_some() {
             return false;
         }
-        let flight = Flight { door_us: flight.door_us.map(|at_us| at_us + after_us), ..flight };
+        let flight = Flight { paused_arrival_us: flight.paused_arrival_us.map(|at_us| at_us + after_us), ..flight };
         self.enqueue(DeliveryKey { at_us: key.at_us.saturating_add(after_us), is_copy: true, ..key }, flight);
         true
     }
@@ -281,10 +284,10 @@ impl Network {
         };
         // Holding saves the remaining latency, and releasing adds it to the present time.
         let (at_us, held) = match flight.held {
-            None => (NEVER, Some((now_us, flight.door_us.unwrap_or(key.at_us).saturating_sub(now_us)))),
+            None => (NEVER, Some((now_us, flight.paused_arrival_us.unwrap_or(key.at_us).saturating_sub(now_us)))),
             Some((_, remaining_us)) => (now_us + remaining_us, None),
         };
-        self.enqueue(DeliveryKey { at_us, ..key }, Flight { held, door_us: None, ..flight });
+        self.enqueue(DeliveryKey { at_us, ..key }, Flight { held, paused_arrival_us: None, ..flight });
         true
     }
 
@@ -296,7 +299,7 @@ impl Network {
         let mut at_us = key.at_us;
         // If the message is held or its receiver is paused, the time in its key is `NEVER`. The delay is then added to
         // the remaining latency or the arrival time that is saved in the `Flight`.
-        match (&mut flight.held, &mut flight.door_us) {
+        match (&mut flight.held, &mut flight.paused_arrival_us) {
             (Some((_, remaining_us)), _) => *remaining_us += by_us,
             (None, Some(door_us)) => *door_us += by_us,
             (None, None) => at_us += by_us,
@@ -324,7 +327,7 @@ impl Network {
     #[must_use]
     pub fn arrives_us(&self, (from, to, number, is_copy): FlightName) -> Option<u64> {
         let (key, flight) = self.find(from, to, number, is_copy).and_then(|handle| self.flights.get(handle))?;
-        (flight.held.is_none() && flight.door_us.is_none()).then_some(key.at_us)
+        (flight.held.is_none() && flight.paused_arrival_us.is_none()).then_some(key.at_us)
     }
 
     /// Suspends or resumes delivery to a replica, including that of the messages already in flight.
@@ -342,8 +345,8 @@ impl Network {
         // Give each message its regular arrival time. If the receiver is now paused, `enqueue` makes it wait again.
         for (from, to, number, is_copy) in affected {
             if let Some((key, flight)) = self.take(from, to, number, is_copy) {
-                let at_us = flight.door_us.unwrap_or(key.at_us);
-                self.enqueue(DeliveryKey { at_us, ..key }, Flight { door_us: None, ..flight });
+                let at_us = flight.paused_arrival_us.unwrap_or(key.at_us);
+                self.enqueue(DeliveryKey { at_us, ..key }, Flight { paused_arrival_us: None, ..flight });
             }
         }
     }
@@ -516,7 +519,7 @@ impl Network {
                 out.u64(at_us);
                 out.u64(remaining_us);
             }
-            out.option(flight.door_us);
+            out.option(flight.paused_arrival_us);
             flight.message.encode(out);
         }
     }

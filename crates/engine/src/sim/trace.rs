@@ -45,7 +45,7 @@ pub enum TraceEventKind {
     /// The replica rejected a request from the user or a client, such as an append at a node that is not the leader.
     Refused(RequestError),
     /// Progress of a client request, at the client or at a node.
-    Call(ClientNote),
+    Client(ClientNote),
     /// The protocol's explanation of a decision.
     Note(AnyNote),
     /// Something happened to the node's disk or to its slow work.
@@ -58,7 +58,7 @@ pub enum TraceEventKind {
         /// When the message arrives, or would have arrived if it had not been dropped, in global microseconds.
         at_us: u64,
         /// Whether the network carries, duplicates or drops the message.
-        fate: SendOutcome,
+        outcome: SendOutcome,
         summary: MessageSummary<AnyKind>,
     },
     /// The node persisted its election state, such as its term and vote.
@@ -93,24 +93,24 @@ pub struct TraceEvent {
     /// [`Began`](TraceEventKind::Began) it is replica 0.
     pub replica: ReplicaId,
     /// The kind of event, with its details.
-    pub what: TraceEventKind,
+    pub kind: TraceEventKind,
 }
 
 /// The command that a trace begins with, if the step was the user's.
 #[must_use]
 pub fn command_of(trace: &[TraceEvent]) -> Option<Command> {
-    trace.iter().find_map(|event| if let TraceEventKind::Command(command) = event.what { Some(command) } else { None })
+    trace.iter().find_map(|event| if let TraceEventKind::Command(command) = event.kind { Some(command) } else { None })
 }
 
 /// The nodes' own reports in a trace, in order.
 pub fn notes_of(trace: &[TraceEvent]) -> impl DoubleEndedIterator<Item = AnyNote> + Clone {
-    trace.iter().filter_map(|event| if let TraceEventKind::Note(note) = event.what { Some(note) } else { None })
+    trace.iter().filter_map(|event| if let TraceEventKind::Note(note) = event.kind { Some(note) } else { None })
 }
 
 /// The notes on disks and slow work in a trace, in order, each with its node.
 pub fn disk_notes_of(trace: &[TraceEvent]) -> impl Iterator<Item = (ReplicaId, DiskNote)> {
     trace.iter().filter_map(|event| {
-        if let TraceEventKind::Disk(note) = event.what { Some((event.replica, note)) } else { None }
+        if let TraceEventKind::Disk(note) = event.kind { Some((event.replica, note)) } else { None }
     })
 }
 
@@ -124,7 +124,7 @@ pub struct Mark {
     pub at_us: u64,
     pub replica: ReplicaId,
     /// The kind of mark, with its details.
-    pub what: MarkKind,
+    pub kind: MarkKind,
 }
 
 /// The kinds of event that get a [`Mark`].
@@ -142,7 +142,7 @@ pub enum MarkKind {
     /// An action injected or repaired a fault.
     Fault,
     /// A safety property was violated.
-    Broken,
+    Violation,
 }
 
 #[cfg(test)]

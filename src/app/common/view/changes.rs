@@ -16,7 +16,7 @@ pub fn change_at(session: &Session, step: u64, trace: &[TraceEvent]) -> Option<C
     let marks = session.marks();
     let first_mark = marks.partition_point(|mark| mark.step < step);
     let mut marks_of_step = marks[first_mark..].iter().take_while(|mark| mark.step == step);
-    change(trace, marks_of_step.any(|mark| matches!(mark.what, MarkKind::Committed { .. })))
+    change(trace, marks_of_step.any(|mark| matches!(mark.kind, MarkKind::Committed { .. })))
 }
 
 /// The last change up to now: the position after its step, the change, and the trace of the step.

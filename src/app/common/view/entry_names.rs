@@ -53,13 +53,13 @@ pub fn list_writes(entries: &[LogEntry]) -> Option<String> {
 
 /// A name such as "heartbeat" or "Fetch response".
 pub fn message_name(session: &Session, message: MessageSummary<AnyKind>) -> String {
-    let is_heartbeat = message.traffic() == Traffic::Quiet && !wording::words(session).pulls;
+    let is_heartbeat = message.traffic() == Traffic::Heartbeats && !wording::words(session).pulls;
     let name = match message.kind.rpc() {
         _ if is_heartbeat => label!("step-heartbeat"),
         Some(rpc) => rpc.to_owned(),
         None => return label!("inspector-response"),
     };
-    if message.verdict == Verdict::Asks { name } else { label!("step-response", rpc = name) }
+    if message.verdict == Verdict::Request { name } else { label!("step-response", rpc = name) }
 }
 
 /// The result of a read, such as `x = 3`.

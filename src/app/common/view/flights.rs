@@ -28,7 +28,7 @@ pub const fn message_of(event: EventName) -> Option<FlightName> {
 
 /// The message that a step delivered or dropped, or the timer that it fired.
 pub fn triggering_event(trace: &[TraceEvent]) -> Option<EventName> {
-    trace.iter().find_map(|event| match event.what {
+    trace.iter().find_map(|event| match event.kind {
         TraceEventKind::Command(Command::RunNow { event }) | TraceEventKind::Fired { event } => Some(event),
         TraceEventKind::Command(Command::Drop { from, to, number, is_copy }) => {
             Some((from, to, number, is_copy).into())

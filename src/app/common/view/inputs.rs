@@ -14,7 +14,7 @@ pub fn is_notable(trace: &[TraceEvent]) -> bool {
 /// Omits leftover work that has only sent messages, unless the event did nothing else.
 pub fn told_inputs(trace: &[TraceEvent]) -> Vec<Input> {
     let is_told = |input: &Input| {
-        let mut kinds = input.events.iter().map(|event| event.what);
+        let mut kinds = input.events.iter().map(|event| event.kind);
         input.source != InputSource::Other
             || !kinds.all(|kind| {
                 matches!(kind, TraceEventKind::Fired { .. } | TraceEventKind::Task { .. } | TraceEventKind::Sent { .. })
@@ -31,7 +31,7 @@ pub fn told_inputs(trace: &[TraceEvent]) -> Vec<Input> {
 pub fn as_if_scheduled(trace: &[TraceEvent]) -> &[TraceEvent] {
     match trace.split_first() {
         Some((first, rest))
-            if matches!(first.what, TraceEventKind::Command(Command::RunNow { event: EventName::Delivery { .. } })) =>
+            if matches!(first.kind, TraceEventKind::Command(Command::RunNow { event: EventName::Delivery { .. } })) =>
         {
             rest
         }

@@ -29,7 +29,7 @@ pub fn kind(summary: &MessageSummary<AnyKind>) -> usize {
 /// Whether a message is routine traffic of a healthy cluster, such as a heartbeat.
 #[must_use]
 pub fn is_routine_traffic(summary: &MessageSummary<AnyKind>) -> bool {
-    summary.traffic() == Traffic::Quiet
+    summary.traffic() == Traffic::Heartbeats
 }
 
 /// The filter of the event list.

@@ -10,10 +10,10 @@ const STEPS_PER_CHUNK: u64 = 512;
 
 /// The event as the node sees it; `None` if the node cannot see it.
 fn observed_event(event: &TraceEvent, node: ReplicaId) -> Option<TraceEvent> {
-    let kind = match event.what {
+    let kind = match event.kind {
         TraceEventKind::Command(
             Command::Crash { replica, .. } | Command::Restart { replica, .. } | Command::Append { replica, .. },
-        ) if replica == node => event.what,
+        ) if replica == node => event.kind,
         _ if event.replica != node => return None,
         // A *wasted* delivery never reached the node, because it was down.
         TraceEventKind::Began
@@ -28,11 +28,11 @@ fn observed_event(event: &TraceEvent, node: ReplicaId) -> Option<TraceEvent> {
         }
         // To its sender, every message appears to be on its way.
         TraceEventKind::Sent { to, summary, .. } => {
-            TraceEventKind::Sent { to, number: 0, at_us: event.at_us, fate: SendOutcome::Flies, summary }
+            TraceEventKind::Sent { to, number: 0, at_us: event.at_us, outcome: SendOutcome::InFlight, summary }
         }
         other => other,
     };
-    Some(TraceEvent { what: kind, ..*event })
+    Some(TraceEvent { kind, ..*event })
 }
 
 /// The node's part of a trace. It does not say what became of a message that the node sent.
@@ -45,7 +45,7 @@ pub fn is_event_of(trace: &[TraceEvent], node: ReplicaId) -> bool {
     trace
         .iter()
         .filter_map(|event| observed_event(event, node))
-        .any(|event| !matches!(event.what, TraceEventKind::Task { .. } | TraceEventKind::Fired { .. }))
+        .any(|event| !matches!(event.kind, TraceEventKind::Task { .. } | TraceEventKind::Fired { .. }))
 }
 
 /// The position after the node's previous event, or 0 if it has none. The search goes backwards in chunks of steps.

@@ -88,7 +88,7 @@ fn added_options(run: &Run) -> Vec<String> {
                 (raft.reads == Reads::Log, "option-log-reads"),
                 (raft.reads == Reads::Lease, "option-lease-reads"),
                 // Under the older revisions, it was on without anybody choosing it.
-                (raft.off.has_pipelining() && raft.off.revision() == Revision::Repairing, "option-pipelining"),
+                (raft.options.has_pipelining() && raft.options.revision() == Revision::Repairing, "option-pipelining"),
                 (raft.backtracking == Backtracking::TermHint, "option-backtracking-by-term"),
                 (raft.backtracking == Backtracking::TwoSidedHint, "option-backtracking-by-both-logs"),
                 (raft.refused == WhenRefused::StepsDown, "option-candidates-step-down"),
@@ -106,7 +106,7 @@ fn added_options(run: &Run) -> Vec<String> {
     };
     let shared_label_ids = [
         (snapshot_interval > 0, "option-automatic-snapshots"),
-        (run.client.form == ExecutorMode::OnePoll, "option-one-poll-event"),
+        (run.client.mode == ExecutorMode::OnePoll, "option-one-poll-event"),
     ];
     let chosen_label_ids = label_ids.into_iter().chain(shared_label_ids).filter(|&(is_on, _)| is_on);
     names.extend(chosen_label_ids.map(|(_, label_id)| label!(label_id)));

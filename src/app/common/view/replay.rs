@@ -44,7 +44,7 @@ impl Transition {
         debug_assert_eq!(replay.after().digests(), session.digests(), "the replay reaches the current state");
         let mut events = replay.inputs.iter().flat_map(|input| input.after.last_step());
         let (task_event, checks) =
-            (events.find(|event| matches!(event.what, TraceEventKind::Task { .. })), replay.checks());
+            (events.find(|event| matches!(event.kind, TraceEventKind::Task { .. })), replay.checks());
         // An action can make checks without running a task. The node is then the one at which the action took place.
         let checked_action = replay.action().filter(|_| !checks.is_empty());
         let node = task_event.map(|event| event.replica).or(checked_action.map(|action| action.place()));

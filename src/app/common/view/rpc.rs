@@ -80,13 +80,13 @@ fn answered_request(
     reply: &MessageSummary<AnyKind>,
 ) -> Option<&'static str> {
     let is_vote = |summary: &MessageSummary<AnyKind>| summary.traffic() == Traffic::Votes;
-    let (from, name) = match event.what {
+    let (from, name) = match event.kind {
         TraceEventKind::Note(note) if is_vote(reply) && note.ballot().is_some() => {
             let (candidate, _) = note.vote()?;
             (candidate, if note.is_pre_vote() { Some("PreVote") } else { reply.kind.rpc() })
         }
         TraceEventKind::Delivered { from, summary, .. }
-            if summary.verdict == Verdict::Asks && !is_vote(&summary) && !is_vote(reply) =>
+            if summary.verdict == Verdict::Request && !is_vote(&summary) && !is_vote(reply) =>
         {
             (from, summary.kind.rpc())
         }
@@ -103,8 +103,8 @@ impl MessageNamer {
         let traces = session.traces().rev();
         for (step, trace) in traces.take_while(|(_, trace)| trace.first().is_none_or(|event| event.at_us >= since_us)) {
             for (index, event) in trace.iter().enumerate() {
-                if let TraceEventKind::Sent { to, number, summary, .. } = event.what
-                    && summary.verdict != Verdict::Asks
+                if let TraceEventKind::Sent { to, number, summary, .. } = event.kind
+                    && summary.verdict != Verdict::Request
                     && matches!(summary.kind.rpc(), Some("Vote" | "RequestVote" | "AppendEntries"))
                 {
                     let earlier_steps = session.traces().rev().skip_while(|&(earlier, _)| earlier >= step);
@@ -121,7 +121,7 @@ impl MessageNamer {
         for (client, state) in (0..).map(client_id).zip(session.sim().clients()) {
             let recent_requests = state.requests().rev().take(RECENT_REQUESTS);
             let reads_and_increments = recent_requests
-                .filter(|request| matches!(request.want, ClientOperation::Read | ClientOperation::Add { .. }));
+                .filter(|request| matches!(request.operation, ClientOperation::Read | ClientOperation::Add { .. }));
             request_keys.extend(reads_and_increments.map(|request| ((client, request.number), request.key)));
         }
         Self { reply_names, request_keys, ..Self::without_history(session) }
@@ -155,10 +155,10 @@ impl MessageNamer {
             name.clone()
         };
         let outcome = match summary.verdict {
-            Verdict::Asks => None,
+            Verdict::Request => None,
             Verdict::Refused => Some(label!("rpc-rejected")),
             Verdict::Granted if summary.traffic() == Traffic::Votes => Some(label!("rpc-granted")),
-            Verdict::Granted | Verdict::Plain => Some(label!("rpc-success")),
+            Verdict::Granted | Verdict::Acknowledged => Some(label!("rpc-success")),
         };
         Rpc { name, title, outcome }
     }
@@ -193,15 +193,14 @@ impl MessageNamer {
                     }
                 }
             }
-            // A client's request, whose operation is `want`, and the reply, whose status is `says`.
-            NetworkMessage::Ask(request) => {
-                rpc.title = request_name(request.want, request.key, request.value);
+            NetworkMessage::Request(request) => {
+                rpc.title = request_name(request.operation, request.key, request.value);
                 if request.attempt > 0 {
                     rpc.title = label!("rpc-retry", request = rpc.title.as_str());
                 }
                 rpc.name.clone_from(&rpc.title);
             }
-            NetworkMessage::Reply(reply) => match reply.says {
+            NetworkMessage::Reply(reply) => match reply.status {
                 ReplyStatus::Committed { .. } => rpc.outcome = Some(label!("rpc-committed")),
                 ReplyStatus::Declined { leader: Some(leader) } if self.has_numbered_nodes => {
                     rpc.outcome = Some(label!("rpc-redirect", node = leader.0 + 1));
@@ -211,7 +210,7 @@ impl MessageNamer {
                     let result = value.map_or_else(|| label!("rpc-no-value"), |value| language().write(key, value));
                     rpc.outcome = Some(format!("✓ {result}"));
                 }
-                ReplyStatus::NoLonger => rpc.outcome = Some(label!("rpc-unknown")),
+                ReplyStatus::OutcomeUnknown => rpc.outcome = Some(label!("rpc-unknown")),
                 _ => {}
             },
         }

@@ -37,7 +37,7 @@ pub fn last_stop(session: &Session) -> Option<u64> {
 pub fn idle_duration(session: &Session) -> Option<String> {
     let stop = last_stop(session);
     let is_activity = |&(position, trace): &(u64, &[TraceEvent])| {
-        Some(position) == stop || trace.iter().any(|event| matches!(event.what, TraceEventKind::Command(_)))
+        Some(position) == stop || trace.iter().any(|event| matches!(event.kind, TraceEventKind::Command(_)))
     };
     let last_activity = recent_traces(session).find(is_activity);
     let (_, first_idle_trace) = last_activity.or_else(|| recent_traces(session).last())?;

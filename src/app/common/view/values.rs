@@ -12,7 +12,7 @@ pub(crate) fn format_value(session: &Session, value: Value) -> String {
         Value::Node(Some(id)) => wording::short_node_name(session, id),
         Value::Node(None) => label!("value-none"),
         Value::Nodes(ids) => format_list(ids.iter().map(|id| wording::short_node_name(session, id)).collect()),
-        Value::Yes(is_true) => is_true.to_string(),
+        Value::Bool(is_true) => is_true.to_string(),
         Value::Records(records) => {
             let term_word = wording::words(session).epoch;
             let format_entry =

@@ -67,7 +67,7 @@ pub fn sentence(session: &Session, explanation: &Explanation) -> Sentence {
 fn forgotten_leadership_sentence(session: &Session, explanation: &Explanation) -> Option<Sentence> {
     let (node, Fault::ContradictoryLeader { epoch }) = explanation.fault? else { return None };
     let past_marks = session.marks().iter().take_while(|mark| mark.step <= session.begun());
-    let elections = past_marks.filter(|mark| mark.what == MarkKind::Became { role: RoleKind::Leader, epoch });
+    let elections = past_marks.filter(|mark| mark.kind == MarkKind::Became { role: RoleKind::Leader, epoch });
     elections.map(|mark| mark.replica).eq([node]).then(|| {
         tr!("halt-forgotten-leadership", node = language().who(node), term = phrases(session).term(epoch)).capital()
     })
@@ -83,7 +83,7 @@ fn increment_sentence(session: &Session, action: &Command) -> Option<Sentence> {
 /// Describes a request that the client has queued but not yet sent.
 fn queued_request_sentence(command: Command, trace: &[TraceEvent]) -> Option<Sentence> {
     let (Command::ClientRequest { client, .. } | Command::ClientRead { client, .. }) = command else { return None };
-    let is_sent = trace.iter().any(|event| matches!(event.what, TraceEventKind::Sent { .. }));
+    let is_sent = trace.iter().any(|event| matches!(event.kind, TraceEventKind::Sent { .. }));
     (!is_sent).then(|| tr!("command-client-queued", client = language().who(client_id(client))).capital())
 }
 
@@ -126,13 +126,13 @@ pub fn describe_input(session: &Session, trace: &[TraceEvent], is_unfinished: bo
     if let Some(sentence) = forgotten_leadership_sentence(session, &explanation) {
         return sentence;
     }
-    let has_effects = explanation.why.is_some() || explanation.fault.is_some();
+    let has_effects = explanation.cause.is_some() || explanation.fault.is_some();
     // If a message has to wait for disk work, or such work ends, only the notes say so. The step's usual sentence
     // would not mention that.
     let is_described_by_notes = disk_notes_of(trace).next().is_some()
         && matches!(explanation.trigger, Trigger::Delivery { .. } | Trigger::Task { .. })
-        && explanation.calls.is_empty()
-        && explanation.refused.is_none();
+        && explanation.client_notes.is_empty()
+        && explanation.rejection.is_none();
     let phrases = step_phrases(session, trace);
     let effects_sentence = (has_effects || !is_described_by_notes).then(|| phrases.input(&explanation, trace));
     let notes = disk_notes_of(trace).map(|(id, note)| phrases.disk_note(id, note));
@@ -151,7 +151,7 @@ pub fn step_phrases(session: &Session, trace: &[TraceEvent]) -> Phrases {
 /// between.
 fn forced_timeout_trace<'a>(session: &'a Session, trace: &[TraceEvent]) -> Option<&'a [TraceEvent]> {
     let role_change_event =
-        trace.iter().find(|event| matches!(event.what, TraceEventKind::Note(note) if note.role_change().is_some()))?;
+        trace.iter().find(|event| matches!(event.kind, TraceEventKind::Note(note) if note.role_change().is_some()))?;
     let forcing_action = session.actions().iter().rfind(|action| match action.command {
         Command::RunNow { event: EventName::Timer { replica, timer, .. } } if replica == role_change_event.replica => {
             action.at_us < role_change_event.at_us && matches!(timer.kind, TimerKind::Election | TimerKind::Fetch)
@@ -161,7 +161,7 @@ fn forced_timeout_trace<'a>(session: &'a Session, trace: &[TraceEvent]) -> Optio
     let mut later_events =
         (forcing_action.step + 1..=session.position()).map_while(|step| session.trace_at(step)).flatten();
     let next_task = later_events.find(|event| {
-        event.replica == role_change_event.replica && matches!(event.what, TraceEventKind::Task { .. })
+        event.replica == role_change_event.replica && matches!(event.kind, TraceEventKind::Task { .. })
     })?;
     Some(session.trace_at(forcing_action.step + 1)?).filter(|_| next_task.at_us == role_change_event.at_us)
 }

@@ -116,12 +116,12 @@ pub fn mermaid(session: &Session, first_step: u64, last_step: u64) -> String {
     session.visit_traces(first_step, last_step, &mut |_, trace| {
         for event in trace {
             let node = event.replica;
-            match event.what {
+            match event.kind {
                 TraceEventKind::Delivered { from, summary, is_wasted: is_receiver_down, .. } => {
                     let arrow_syntax = if is_receiver_down { "-x" } else { "->>" };
                     write_arrow(&mut body, from, node, arrow_syntax, &language().message_name(&summary));
                 }
-                TraceEventKind::Sent { to, summary, fate: SendOutcome::Lost | SendOutcome::Cut, .. } => {
+                TraceEventKind::Sent { to, summary, outcome: SendOutcome::Lost | SendOutcome::Cut, .. } => {
                     write_arrow(&mut body, node, to, "-x", &language().message_name(&summary));
                 }
                 TraceEventKind::Command(command) => {

@@ -53,7 +53,7 @@ pub fn election_fragment(session: &Session) -> String {
 pub fn next_vote_message(sim: &Sim) -> Option<FlightName> {
     let vote_flights = sim.flights().filter(|(_, flight)| flight.message.summary().traffic() == Traffic::Votes);
     let (flight_key, _) = vote_flights
-        .min_by_key(|(flight_key, flight)| (flight.message.summary().verdict == Verdict::Asks, flight_key.to))?;
+        .min_by_key(|(flight_key, flight)| (flight.message.summary().verdict == Verdict::Request, flight_key.to))?;
     Some((flight_key.from, flight_key.to, flight_key.number, flight_key.is_copy))
 }
 

@@ -66,7 +66,7 @@ fn rule_of_vote(session: &Session, voter: ReplicaId, has_stepped_down: bool) -> 
 
 /// States the rule of Raft that explains the last step.
 fn rule_of_last_step(session: &Session) -> String {
-    let delivery = session.last_step().iter().find_map(|event| match event.what {
+    let delivery = session.last_step().iter().find_map(|event| match event.kind {
         TraceEventKind::Delivered { summary, .. } => Some((event.replica, summary)),
         _ => None,
     });
@@ -87,7 +87,7 @@ fn rule_of_last_step(session: &Session) -> String {
         Some(Change::Campaigns(node)) if term(node) > 1 => label!("election-later-candidate"),
         Some(Change::Campaigns(_)) => label!("election-candidate"),
         Some(Change::Deposed(_)) => label!("election-leader-steps-down"),
-        Some(Change::Vote { is_yes: false, .. }) => label!("election-one-vote"),
+        Some(Change::Vote { is_granted: false, .. }) => label!("election-one-vote"),
         _ => label!("election-majority"),
     }
 }

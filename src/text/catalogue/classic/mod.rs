@@ -62,21 +62,23 @@ pub fn message_name(phrases: Phrases, summary: &MessageSummary<MessageKind>) -> 
     match (summary.kind, summary.verdict) {
         (MessageKind::PreVote, _) => format!("PreVote t{term}"),
         (MessageKind::RequestVote, _) => format!("RequestVote t{term}"),
-        (MessageKind::Vote, Verdict::Granted) => phrases.label("message-granted").into(),
-        (MessageKind::Vote, _) | (MessageKind::Appended, Verdict::Refused) => phrases.label("message-rejected").into(),
+        (MessageKind::RequestVoteResponse, Verdict::Granted) => phrases.label("message-granted").into(),
+        (MessageKind::RequestVoteResponse, _) | (MessageKind::AppendEntriesResponse, Verdict::Refused) => {
+            phrases.label("message-rejected").into()
+        }
         (MessageKind::AppendEntries, _) => {
             label!(for phrases, "message-append-entries", term, entries = phrases.entries(summary.entries))
         }
         (MessageKind::Heartbeat, _) => label!(for phrases, "message-heartbeat", term),
-        (MessageKind::Appended, _) if summary.entries == 0 => phrases.label("message-ack").into(),
-        (MessageKind::Appended, _) => phrases.label("message-appended").into(),
+        (MessageKind::AppendEntriesResponse, _) if summary.entries == 0 => phrases.label("message-ack").into(),
+        (MessageKind::AppendEntriesResponse, _) => phrases.label("message-appended").into(),
         (MessageKind::InstallSnapshot, _) => format!("InstallSnapshot t{term}"),
-        (MessageKind::Stored, _) => phrases.label("message-chunk-stored").into(),
+        (MessageKind::InstallSnapshotResponse, _) => phrases.label("message-chunk-stored").into(),
         (MessageKind::TimeoutNow, _) => format!("TimeoutNow t{term}"),
         (MessageKind::Transfer, _) => phrases.label("message-transfer").into(),
         (MessageKind::ReadIndex, _) => "ReadIndex".into(),
-        (MessageKind::ReadIndexAnswer, Verdict::Refused) => phrases.label("message-not-leader").into(),
-        (MessageKind::ReadIndexAnswer, _) => phrases.label("message-read-index").into(),
+        (MessageKind::ReadIndexResponse, Verdict::Refused) => phrases.label("message-not-leader").into(),
+        (MessageKind::ReadIndexResponse, _) => phrases.label("message-read-index").into(),
         (MessageKind::Client, verdict) => shared::client_message(phrases, verdict).into(),
     }
 }

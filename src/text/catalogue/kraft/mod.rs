@@ -64,26 +64,26 @@ pub fn message_name(phrases: Phrases, summary: &MessageSummary<MessageKind>) -> 
         (MessageKind::EndQuorumEpoch, _) => with_epoch("EndQuorumEpoch"),
         (MessageKind::Fetch, _) => with_epoch("Fetch"),
         (MessageKind::FetchSnapshot, _) => with_epoch("FetchSnapshot"),
-        (MessageKind::VoteAnswer, Verdict::Granted) => phrases.label("message-granted").into(),
-        (MessageKind::VoteAnswer, _) => phrases.label("message-rejected").into(),
-        (MessageKind::FetchAnswer, Verdict::Refused) => phrases.label("message-fetch-rejected").into(),
-        (MessageKind::FetchAnswer, _) if summary.entries == 0 => phrases.label("message-no-records").into(),
-        (MessageKind::FetchAnswer, _) => phrases.entries(summary.entries),
-        (MessageKind::BeginQuorumEpochAnswer | MessageKind::EndQuorumEpochAnswer, Verdict::Refused) => {
+        (MessageKind::VoteResponse, Verdict::Granted) => phrases.label("message-granted").into(),
+        (MessageKind::VoteResponse, _) => phrases.label("message-rejected").into(),
+        (MessageKind::FetchResponse, Verdict::Refused) => phrases.label("message-fetch-rejected").into(),
+        (MessageKind::FetchResponse, _) if summary.entries == 0 => phrases.label("message-no-records").into(),
+        (MessageKind::FetchResponse, _) => phrases.entries(summary.entries),
+        (MessageKind::BeginQuorumEpochResponse | MessageKind::EndQuorumEpochResponse, Verdict::Refused) => {
             phrases.label("message-rejected").into()
         }
-        (MessageKind::BeginQuorumEpochAnswer | MessageKind::EndQuorumEpochAnswer, _) => {
+        (MessageKind::BeginQuorumEpochResponse | MessageKind::EndQuorumEpochResponse, _) => {
             phrases.label("message-acknowledged").into()
         }
         (MessageKind::Client, verdict) => shared::client_message(phrases, verdict).into(),
-        (MessageKind::FetchSnapshotAnswer, Verdict::Refused) => phrases.label("message-no-such-snapshot").into(),
-        (MessageKind::FetchSnapshotAnswer, _) => phrases.label("message-snapshot-chunk").into(),
+        (MessageKind::FetchSnapshotResponse, Verdict::Refused) => phrases.label("message-no-such-snapshot").into(),
+        (MessageKind::FetchSnapshotResponse, _) => phrases.label("message-snapshot-chunk").into(),
         (MessageKind::ChangeVoters(ChangeKind::Add), _) => "AddVoter".into(),
         (MessageKind::ChangeVoters(ChangeKind::Remove), _) => "RemoveVoter".into(),
         (MessageKind::ChangeVoters(ChangeKind::Update), _) => "UpdateVoter".into(),
-        (MessageKind::ChangeVotersAnswer(_), Verdict::Refused) => phrases.label("message-not-changed").into(),
-        (MessageKind::ChangeVotersAnswer(_), _) => phrases.label("message-changed").into(),
+        (MessageKind::ChangeVotersResponse(_), Verdict::Refused) => phrases.label("message-not-changed").into(),
+        (MessageKind::ChangeVotersResponse(_), _) => phrases.label("message-changed").into(),
         (MessageKind::ApiVersions, _) => "ApiVersions".into(),
-        (MessageKind::ApiVersionsAnswer, _) => phrases.label("message-versions").into(),
+        (MessageKind::ApiVersionsResponse, _) => phrases.label("message-versions").into(),
     }
 }

@@ -41,7 +41,7 @@ fn has_pre_votes(event: &Event<'_>) -> bool {
 /// Whether the voter's first vote in this term was for another candidate. Any node may repeat its first vote.
 fn has_voted_for_another(session: &Session, event: &Event<'_>) -> bool {
     let (node, term) = (event.callout.node, event.is().epoch);
-    let first_vote = session.sent().find_map(|line| match line.what {
+    let first_vote = session.sent().find_map(|line| match line.kind {
         TraceEventKind::Sent { to, summary, .. }
             if line.replica == node && summary.kind.rpc() == Some("RequestVote") =>
         {

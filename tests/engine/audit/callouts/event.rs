@@ -122,7 +122,7 @@ impl Event<'_> {
         let mut sent = self.after.last_step().iter();
         self.callout.peer.map(number) == Some(node)
             && (self.is_delayed
-                || sent.any(|event| matches!(event.what, TraceEventKind::Sent { to, summary, .. } if number(to) == node && summary.verdict == verdict)))
+                || sent.any(|event| matches!(event.kind, TraceEventKind::Sent { to, summary, .. } if number(to) == node && summary.verdict == verdict)))
     }
 
     /// Tests the candidate's last entry and the voter's, and that those are the framed ones.
@@ -146,7 +146,7 @@ impl Event<'_> {
     /// The voters that have rejected the node's election or pre-vote, including the one whose response it has just counted.
     pub fn rejecting(&self) -> Nodes {
         let known = [self.before, self.after].into_iter().filter_map(|sim| sim.votes(self.callout.node));
-        let counted = self.after.last_step().iter().filter_map(|line| match line.what {
+        let counted = self.after.last_step().iter().filter_map(|line| match line.kind {
             TraceEventKind::Note(note) => {
                 note.vote().filter(|&(_, is_granted)| !is_granted).map(|(voter, _)| voter.0 + 1)
             }

@@ -84,7 +84,7 @@ pub fn forgetful_election(seed: u64) -> Run {
     let mut random = Random::new(seed);
     let mut run = Run::newcomer().at_start(seed);
     let ProtocolSettings::Classic(raft) = &mut run.protocol else { unreachable!("the run is one of Raft") };
-    raft.off.set_variant(Variant::VolatileLog, true);
+    raft.options.set_variant(Variant::VolatileLog, true);
     let mut lecture = Lecture::new(run, random.pick(&[Pace::Waves, Pace::Shuffled(seed), Pace::Play]));
     let mut follower = || random.pick(&[2, 3, 4, 5]);
     lecture.elect(1).write(1).deliver_all().write(2).deliver_all();

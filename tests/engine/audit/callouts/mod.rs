@@ -59,7 +59,7 @@ fn hides_second_result(event: &Event<'_>) -> bool {
         .after
         .last_step()
         .iter()
-        .filter(|line| matches!(line.what, TraceEventKind::Note(note) if note.ballot().is_some()));
+        .filter(|line| matches!(line.kind, TraceEventKind::Note(note) if note.ballot().is_some()));
     // A leader that removes itself has no leader afterwards, and has appended its own entries.
     let has_changed_log = event.is().role == RoleKind::Follower
         && event.is().leader.is_some()
@@ -93,12 +93,12 @@ fn audit_callout(session: &Session, event: &Event<'_>, report: &mut Report) {
 
 /// A decision that shows in the state or in a response, and therefore needs a callout. Snapshots and edits get none.
 fn visible_decision(before: &Sim, after: &Sim) -> Option<&'static str> {
-    let is_imposed = after.last_step().iter().any(|event| match event.what {
+    let is_imposed = after.last_step().iter().any(|event| match event.kind {
         TraceEventKind::Delivered { summary, .. } => summary.kind.rpc() == Some("InstallSnapshot"),
         kind => matches!(kind, TraceEventKind::Command(Command::Edit { .. })),
     });
     let responds = after.last_step().iter().any(|event| {
-        matches!(event.what, TraceEventKind::Sent { summary, .. } if summary.traffic() == Traffic::Votes && summary.verdict != Verdict::Asks)
+        matches!(event.kind, TraceEventKind::Sent { summary, .. } if summary.traffic() == Traffic::Votes && summary.verdict != Verdict::Request)
     });
     let change = after.ids().find_map(|id| {
         let [was, is] = [before.replica(id)?, after.replica(id)?].map(Replica::status);
@@ -163,12 +163,12 @@ fn audit_run(mut run: Run, report: &mut Report) {
         restarts.observe(before, after);
         let earlier = received.len();
         received.extend(after.last_step().iter().filter_map(|event| {
-            let TraceEventKind::Delivered { from, number, summary, .. } = event.what else { return None };
+            let TraceEventKind::Delivered { from, number, summary, .. } = event.kind else { return None };
             let (_, flight) =
                 before.flights().find(|(key, _)| (key.from, key.to, key.number) == (from, event.replica, number))?;
             Some(Received { from, to: event.replica, summary, fields: arguments(&flight.message, from) })
         }));
-        let requests = received[earlier..].iter().filter(|message| message.summary.verdict == Verdict::Asks);
+        let requests = received[earlier..].iter().filter(|message| message.summary.verdict == Verdict::Request);
         let of_leaders =
             requests.filter(|request| matches!(request.summary.kind.rpc(), Some("AppendEntries" | "InstallSnapshot")));
         has_heard_leader.extend(of_leaders.map(|request| request.to));
@@ -186,7 +186,7 @@ fn audit_run(mut run: Run, report: &mut Report) {
             if let Some(callout) = callout {
                 // A message that has waited in a queue is one of those delivered earlier.
                 let is_delivered =
-                    after.last_step().iter().any(|line| matches!(line.what, TraceEventKind::Delivered { .. }));
+                    after.last_step().iter().any(|line| matches!(line.kind, TraceEventKind::Delivered { .. }));
                 let event = Event {
                     callout,
                     before,

@@ -35,7 +35,7 @@ fn has_cause(event: &Event<'_>, cause: &str) -> bool {
         .after
         .last_step()
         .iter()
-        .any(|line| matches!(line.what, TraceEventKind::Note(note) if format!("{note:?}").contains(cause)))
+        .any(|line| matches!(line.kind, TraceEventKind::Note(note) if format!("{note:?}").contains(cause)))
 }
 
 fn is_stale(event: &Event<'_>, values: &[u64]) -> bool {
@@ -332,7 +332,7 @@ pub static ALL: &[(&str, Claim)] = &[
             (event.is().committed.unwrap_or(0)..log.end_offset()).filter_map(|offset| log.get(offset));
         // A change whose new voter is still catching up has no entry yet.
         let is_pending =
-            |line: &TraceEvent| line.what == TraceEventKind::Refused(RequestError::Change(ChangeError::Busy));
+            |line: &TraceEvent| line.kind == TraceEventKind::Refused(RequestError::Change(ChangeError::Busy));
         let has_entry =
             uncommitted.any(|entry| matches!(entry.payload, Payload::Members { .. } | Payload::Voters { .. }));
         (has_entry || event.after.last_step().iter().any(is_pending)) && event.follows(false)

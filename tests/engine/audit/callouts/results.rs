@@ -7,13 +7,13 @@ use raftwerk::sim::{Sim, TraceEvent, TraceEventKind, notes_of};
 
 fn is_asked(event: &Event<'_>, is_pre_vote: bool) -> bool {
     event.got(|request| {
-        request.summary.verdict == Verdict::Asks && (request.summary.kind.rpc() == Some("PreVote")) == is_pre_vote
+        request.summary.verdict == Verdict::Request && (request.summary.kind.rpc() == Some("PreVote")) == is_pre_vote
     })
 }
 
 /// A node with an active leader may ignore the request.
 fn denies(event: &Event<'_>, node: u64) -> bool {
-    let is_silent = event.after.last_step().iter().all(|line| !matches!(line.what, TraceEventKind::Sent { .. }));
+    let is_silent = event.after.last_step().iter().all(|line| !matches!(line.kind, TraceEventKind::Sent { .. }));
     event.responds(node, Verdict::Refused) || is_silent && event.got(|request| number(request.from) == node)
 }
 
@@ -45,7 +45,7 @@ fn has_lost(event: &Event<'_>) -> bool {
 
 fn sends_snapshot(event: &Event<'_>) -> bool {
     event.after.last_step().iter().any(|line| {
-        matches!(line.what, TraceEventKind::Sent { to, summary, .. }
+        matches!(line.kind, TraceEventKind::Sent { to, summary, .. }
             if Some(to) == event.callout.peer && summary.kind.rpc() == Some("InstallSnapshot"))
     })
 }
@@ -112,7 +112,7 @@ pub static ALL: &[(&str, Claim)] = &[
         awaits_commit(event, values) && was_committed(event, values)
     }),
     ("I’m rejecting this membership change.", |event, _| {
-        let is_refusal = |line: &TraceEvent| matches!(line.what, TraceEventKind::Refused(_));
+        let is_refusal = |line: &TraceEvent| matches!(line.kind, TraceEventKind::Refused(_));
         event.is().role == RoleKind::Leader && event.after.last_step().iter().any(is_refusal)
     }),
     ("I’m marking index {n} as committed.", |event, values| {

@@ -21,7 +21,7 @@ pub(super) const KRAFT: &[(&str, Check)] = &[
     ("{nodes} sent this Fetch {*}", |it| it.is_from(0)),
     ("{nodes}’s exchange with {nodes} fails {*}", |it| it.is_from(1) || it.sends(1, Verdict::Refused)),
     ("{nodes}’s (?:request to|retry backoff for) {nodes} (?:timed out and can be retried|has expired).", |it| {
-        (it.source == InputSource::Timer || it.sends(1, Verdict::Asks)) && it.node != it.other(1)
+        (it.source == InputSource::Timer || it.sends(1, Verdict::Request)) && it.node != it.other(1)
     }),
     ("{nodes} learns that {nodes} is the leader of term {n} and starts fetching from it.", |it| {
         it.follows(1) && it.in_term(2) || it.is().role == RoleKind::Candidate
@@ -34,14 +34,14 @@ pub(super) const KRAFT: &[(&str, Check)] = &[
     }),
     ("{nodes} sees a higher term and adopts term {n}.", |it| it.enters_term(1)),
     ("{nodes} sends {n} records? to {nodes}, starting at offset {n}. {*}", |it| {
-        it.sends(2, Verdict::Plain) && it.n(3) + it.n(1) <= it.is().end_offset
+        it.sends(2, Verdict::Acknowledged) && it.n(3) + it.n(1) <= it.is().end_offset
     }),
     ("{nodes} has no record ready for {nodes} at offset {n}, so it holds the Fetch {*}", |it| {
         let unsynced = it.before.first_unsynced(id(it.node), it.before.now_us());
         it.is_from(1) && (unsynced.unwrap_or(it.was().end_offset)..=it.was().end_offset).contains(&it.n(2))
     }),
     ("No new records arrived in time, so {nodes} sends {nodes} an empty Fetch response.", |it| {
-        it.sends(1, Verdict::Plain)
+        it.sends(1, Verdict::Acknowledged)
     }),
     ("{nodes} appends {n} records? from the leader. The follower’s log end offset is now {n}.", |it| {
         it.is().end_offset == it.n(2) && it.was().end_offset + it.n(1) == it.n(2)

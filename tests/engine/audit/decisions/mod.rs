@@ -89,7 +89,7 @@ impl Claim<'_> {
 
     fn has_sent(&self, part: usize, verdict: Verdict) -> bool {
         self.trace.iter().any(|event| {
-            matches!(event.what, TraceEventKind::Sent { to, summary, .. } if (to, summary.verdict) == (id(self.other(part)), verdict))
+            matches!(event.kind, TraceEventKind::Sent { to, summary, .. } if (to, summary.verdict) == (id(self.other(part)), verdict))
         })
     }
 
@@ -384,7 +384,7 @@ const REPLICATION: &[(&str, Check)] = &[
     }),
     (
         "{nodes} rejected an AppendEntries request, so {nodes} lowers that follower’s nextIndex to {n} and retries.",
-        |it| it.sends(0, Verdict::Asks) && it.peer(0, |peer| peer.next == Some(it.n(2) - 1)),
+        |it| it.sends(0, Verdict::Request) && it.peer(0, |peer| peer.next == Some(it.n(2) - 1)),
     ),
     (
         "{nodes} reports that it lacks entries it previously acknowledged, but {nodes} keeps matchIndex at {n}. {*}",
@@ -432,7 +432,7 @@ const EXTENSIONS: &[(&str, Check)] = &[
         it.has_snapshot(1) && log(it.after, it.node).start().end_offset >= it.n(2)
     }),
     ("{nodes} has discarded the entries that {nodes} needs, so it sends its snapshot ending at index {n} {*}", |it| {
-        it.sends(1, Verdict::Asks) && it.has_snapshot(2)
+        it.sends(1, Verdict::Request) && it.has_snapshot(2)
     }),
     ("{nodes} has received {n} of {n} chunks of the snapshot ending at index {n}.", |it| it.n(1) < it.n(2)),
     ("{nodes} already has all entries up to index {n}, so it keeps its log.", |it| {
@@ -477,7 +477,7 @@ const EXTENSIONS: &[(&str, Check)] = &[
         it.is().role != RoleKind::Leader && it.follows(1)
     }),
     ("{nodes} may be behind, so it requests a read index from {nodes} {*}", |it| {
-        it.follows(1) && it.sends(1, Verdict::Asks)
+        it.follows(1) && it.sends(1, Verdict::Request)
     }),
     ("{nodes} delays the read until an entry from its current term is committed.", |it| {
         !it.has("own_entry_for_reads") && it.term_at(it.is().committed.unwrap_or(0)) != Some(it.is().epoch.into())
@@ -517,14 +517,14 @@ const CHANGED: [&str; 16] = [
 ];
 
 pub fn sentence(session: &Session, event: &TraceEvent) -> Option<String> {
-    let TraceEventKind::Note(note) = event.what else { return None };
+    let TraceEventKind::Note(note) = event.kind else { return None };
     let explanation = Explanation {
         trigger: Trigger::Task { replica: event.replica, kind: None },
-        why: Some((event.replica, note)),
-        then: None,
+        cause: Some((event.replica, note)),
+        effect: None,
         fault: None,
-        refused: None,
-        calls: Vec::new(),
+        rejection: None,
+        client_notes: Vec::new(),
         sent: 0,
         is_open: false,
     };
@@ -556,7 +556,7 @@ pub fn audit(session: &Session, input: &HandledInput, replicas: &Replicas, repor
             report.fault(session, "a majority under separate quorum sizes".into(), || text.clone());
         }
         let found = templates.iter().find_map(|(template, check)| Some((template.read(&text)?, template.text, check)));
-        let is_about_role = matches!(event.what, TraceEventKind::Note(note) if note.role_change().is_some());
+        let is_about_role = matches!(event.kind, TraceEventKind::Note(note) if note.role_change().is_some());
         report.skips(WITHOUT_TEMPLATE, found.is_none() && !is_about_role);
         match found {
             Some((parts, name, check)) => {

@@ -65,7 +65,7 @@ impl Cluster {
                 replicas: recording.nodes,
                 seed: recording.seed,
                 links: LinkConditions { latency_min_us: LATENCY_US, latency_max_us: LATENCY_US, ..Default::default() },
-                client: ClientSettings { form: mode, ..ClientSettings::default() },
+                client: ClientSettings { mode, ..ClientSettings::default() },
                 protocol: ProtocolSettings::KRaft(settings),
                 disks: Vec::new(),
             },
@@ -89,8 +89,8 @@ impl Cluster {
     pub fn perform(&mut self, action: &Action) -> Reaction {
         let change = |node, change, voter| Command::ChangeMembers {
             replica: id(node),
-            how: change,
-            who: ReplicaSet::only(id(voter)),
+            change,
+            nodes: ReplicaSet::only(id(voter)),
         };
         match *action {
             Action::Start => self.observe(),
@@ -136,8 +136,8 @@ impl Cluster {
     /// Adds the last step of the simulation to the reaction.
     fn observe(&mut self) {
         for event in self.sim.last_step() {
-            self.reaction.is_refused |= matches!(event.what, TraceEventKind::Refused(_));
-            let TraceEventKind::Sent { to, number, .. } = event.what else { continue };
+            self.reaction.is_refused |= matches!(event.kind, TraceEventKind::Refused(_));
+            let TraceEventKind::Sent { to, number, .. } = event.kind else { continue };
             let from = event.replica;
             let flight = self.sim.flights().find(|(key, _)| (key.from, key.to, key.number) == (from, to, number));
             let Some(NetworkMessage::Peer(Either::KRaft(message))) = flight.map(|(_, flight)| &flight.message) else {

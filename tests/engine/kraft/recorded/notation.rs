@@ -66,17 +66,19 @@ pub fn message(body: &Body) -> String {
         Body::VoteRequest { epoch, last_epoch, last_offset, pre_vote } => {
             format!("Vote epoch={epoch} last={last_offset}@{last_epoch} pre={}", u8::from(*pre_vote))
         }
-        Body::VoteResponse { answer, granted } => format!("Vote {} granted={}", header(answer), u8::from(*granted)),
+        Body::VoteResponse { header: answer, granted } => {
+            format!("Vote {} granted={}", header(answer), u8::from(*granted))
+        }
         Body::BeginQuorumEpochRequest { leader, epoch } => format!("BeginQuorumEpoch leader={leader} epoch={epoch}"),
-        Body::BeginQuorumEpochResponse { answer } => format!("BeginQuorumEpoch {}", header(answer)),
+        Body::BeginQuorumEpochResponse { header: answer } => format!("BeginQuorumEpoch {}", header(answer)),
         Body::EndQuorumEpochRequest { leader, epoch, successors } => {
             format!("EndQuorumEpoch leader={leader} epoch={epoch} successors={}", list(successors.iter()))
         }
-        Body::EndQuorumEpochResponse { answer } => format!("EndQuorumEpoch {}", header(answer)),
+        Body::EndQuorumEpochResponse { header: answer } => format!("EndQuorumEpoch {}", header(answer)),
         Body::FetchRequest { epoch, offset, last_epoch, high_watermark, .. } => {
             format!("Fetch epoch={epoch} last={offset}@{last_epoch} hwm={high_watermark}")
         }
-        Body::FetchResponse { answer, high_watermark, outcome } => {
+        Body::FetchResponse { header: answer, high_watermark, outcome } => {
             let outcome = match outcome {
                 FetchOutcome::Records(None) => String::new(),
                 FetchOutcome::Records(Some(records)) => {
@@ -90,14 +92,16 @@ pub fn message(body: &Body) -> String {
         Body::FetchSnapshotRequest { epoch, id, .. } => {
             format!("FetchSnapshot epoch={epoch} snapshot={}", position(id))
         }
-        Body::FetchSnapshotResponse { answer, .. } => format!("FetchSnapshot {}", header(answer)),
+        Body::FetchSnapshotResponse { header: answer, .. } => format!("FetchSnapshot {}", header(answer)),
         Body::ChangeRequest(Change::Add { voter, .. }) => format!("AddRaftVoter voter={voter}"),
         Body::ChangeRequest(Change::Remove { voter, .. }) => format!("RemoveRaftVoter voter={voter}"),
         Body::ChangeRequest(Change::Update { voter, epoch, .. }) => {
             format!("UpdateRaftVoter voter={voter} epoch={epoch}")
         }
-        Body::ChangeResponse { kind: ChangeKind::Update, answer } => format!("UpdateRaftVoter {}", header(answer)),
-        Body::ChangeResponse { kind, answer: header } => format!("{kind:?}RaftVoter {}", error_name(header.error)),
+        Body::ChangeResponse { kind: ChangeKind::Update, header: answer } => {
+            format!("UpdateRaftVoter {}", header(answer))
+        }
+        Body::ChangeResponse { kind, header } => format!("{kind:?}RaftVoter {}", error_name(header.error)),
         Body::ApiVersionsRequest => "ApiVersions".to_owned(),
         Body::ApiVersionsResponse { error, .. } => format!("ApiVersions {}", error_name(*error)),
     }

@@ -48,7 +48,7 @@ fn leader_cause(sim: &Sim) -> Option<Cause> {
         peers.any(|peer| peer.id == id && peer.matched > sim.log(id).map(Log::end_offset))
     };
     let client_cause = (0..).zip(sim.clients()).find_map(|(client, state)| {
-        let presumed_leader = state.believes();
+        let presumed_leader = state.assumed_leader();
         link_repair(sim, client_id(client), leader)
             .map(|repair| Cause::DisconnectedClient { client, repair })
             .or_else(|| misdirected_client(sim, client, presumed_leader, leader))
@@ -101,7 +101,7 @@ fn disruption_cause(sim: &Sim, past: Past<'_>) -> Option<Cause> {
     let recent_marks = past.marks_in_window(sim);
     let candidacy_count = |node| {
         let is_candidacy = |kind| matches!(kind, MarkKind::Became { role: RoleKind::Candidate, .. });
-        recent_marks.iter().filter(|mark| mark.replica == node && is_candidacy(mark.what)).count()
+        recent_marks.iter().filter(|mark| mark.replica == node && is_candidacy(mark.kind)).count()
     };
     let candidates = running_nodes_where(sim, |id| candidacy_count(id) > 0)?;
     let is_removed = |id| sim.replica(id).is_some_and(Replica::may_campaign) && !sim.voters().contains(id);

@@ -22,7 +22,7 @@ const fn is_client_request(action: &Command) -> bool {
 }
 
 pub(super) const fn is_election(mark: &Mark) -> bool {
-    matches!(mark.what, MarkKind::Became { role: RoleKind::Leader, .. })
+    matches!(mark.kind, MarkKind::Became { role: RoleKind::Leader, .. })
 }
 
 impl<'a> Past<'a> {
@@ -45,13 +45,13 @@ fn led_until_recently(marks: &[Mark], recent_marks: &[Mark]) -> bool {
     let Some(election_index) = marks.iter().rposition(is_election) else { return false };
     let leader = marks[election_index].replica;
     let ends_leadership =
-        |mark: &Mark| mark.replica == leader && matches!(mark.what, MarkKind::Became { .. } | MarkKind::Stopped);
+        |mark: &Mark| mark.replica == leader && matches!(mark.kind, MarkKind::Became { .. } | MarkKind::Stopped);
     marks[election_index + 1..marks.len() - recent_marks.len()].iter().all(|mark| !ends_leadership(mark))
 }
 
 /// Whether an entry or a client has been waiting for a commit since `since_us`.
 fn has_waiting_request(sim: &Sim, past: Past<'_>, since_us: u64) -> bool {
-    let is_commit = |mark: &&Mark| matches!(mark.what, MarkKind::Committed { .. });
+    let is_commit = |mark: &&Mark| matches!(mark.kind, MarkKind::Committed { .. });
     let last_commit_us = past.marks.iter().rfind(is_commit).map_or(0, |mark| mark.at_us);
     let later_actions = &past.actions[past.actions.partition_point(|action| action.at_us < last_commit_us)..];
     let first_request_us =

@@ -55,7 +55,7 @@ fn last_refusal(session: &Session) -> Option<Decision> {
     let is_refusal = |kind| matches!(kind, TraceEventKind::Sent { summary, .. } if summary.verdict == Verdict::Refused);
     // Finding the decision is costly, because it replays the event. So this first checks that a refusal was sent at
     // all.
-    session.sim().last_step().iter().find(|event| is_refusal(event.what))?;
+    session.sim().last_step().iter().find(|event| is_refusal(event.kind))?;
     let (_, decision) = Decision::since(session, session.position().checked_sub(1)?).pop()?;
     Some(decision).filter(|decision| decision.outcome.is_refusal())
 }
@@ -85,19 +85,21 @@ impl Check {
             Self::HasSnapshot(node_number) => sim.latest_snapshot(id_of(node_number)).is_some(),
             Self::TimedOut(node_number) => sim.ended(id_of(node_number)) == Some(ShutdownOutcome::TimedOut),
             Self::Progress => marks_newest_first()
-                .take_while(|mark| !matches!(mark.what, MarkKind::Fault | MarkKind::Stopped))
-                .any(|mark| is_commit(mark.what)),
+                .take_while(|mark| !matches!(mark.kind, MarkKind::Fault | MarkKind::Stopped))
+                .any(|mark| is_commit(mark.kind)),
             Self::Steady(seconds) => session.leader().is_some_and(|(leader, _)| {
                 let election = marks_newest_first()
-                    .find(|mark| mark.replica == leader && matches!(mark.what, MarkKind::Became { .. }));
+                    .find(|mark| mark.replica == leader && matches!(mark.kind, MarkKind::Became { .. }));
                 now_us >= election.map_or(start_us, |mark| mark.at_us) + seconds * SECOND_US
             }),
             Self::Commits(count) => {
                 let recent_marks = marks_newest_first().take_while(|mark| mark.at_us + RATE_WINDOW_US > now_us);
-                recent_marks.filter(|mark| is_commit(mark.what)).count() as u64 >= count
+                recent_marks.filter(|mark| is_commit(mark.kind)).count() as u64 >= count
             }
             Self::Returned(value) => (sim.clients().iter()).any(|client| {
-                client.requests().any(|request| request.want == ClientOperation::Read && request.result == Some(value))
+                client
+                    .requests()
+                    .any(|request| request.operation == ClientOperation::Read && request.result == Some(value))
             }),
             Self::Sent(count) => u64::from(sim.sent().iter().sum::<u32>()) > count,
             Self::Elapsed(seconds) => now_us >= start_us + seconds * SECOND_US,

@@ -52,7 +52,7 @@ impl Tool {
             | Command::SetTimeout { .. } => Self::Timeout,
             Command::Partition { .. } | Command::Heal => Self::Partition,
             Command::Append { .. } | Command::ClientRequest { .. } | Command::SetRate { .. } => Self::Write,
-            Command::ClientRead { .. } | Command::Ask { ask: StateMachineRequest::Read { .. }, .. } => Self::Read,
+            Command::ClientRead { .. } | Command::Ask { request: StateMachineRequest::Read { .. }, .. } => Self::Read,
             Command::RunNow { event: EventName::Delivery { .. } }
             | Command::Drop { .. }
             | Command::SetHeld { .. }

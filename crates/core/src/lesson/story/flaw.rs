@@ -58,7 +58,7 @@ fn is_stuck(session: &Session) -> bool {
 fn last_won_term(session: &Session) -> u32 {
     let past_marks = session.marks().iter().take_while(|mark| mark.step <= session.position());
     past_marks
-        .filter_map(|mark| match mark.what {
+        .filter_map(|mark| match mark.kind {
             MarkKind::Became { role: RoleKind::Leader, epoch } => Some(epoch),
             _ => None,
         })

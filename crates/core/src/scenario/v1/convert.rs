@@ -4,7 +4,7 @@
 //!
 //! A function named `…_in` reads a wire value, and reports an error at `path`, the value's place in the file. One named
 //! `…_out` produces a wire value. Nodes count from 1 on the wire, and from 0 in the simulation. [`Big`] wraps a `u64`
-//! that JSON stores as a string. `Classic` is the Raft of the paper, and its field `off` holds all its [`RuleOptions`].
+//! that JSON stores as a string. `Classic` is the Raft of the paper.
 //!
 //! A *flight* is a message in flight. A [`Placed`] is a command with its position in the run, and a [`Plan`] is a
 //! command that is scheduled for a later time.
@@ -273,7 +273,7 @@ pub(in crate::scenario) fn command_out(command: Command) -> wire::Command {
             wire::Command::Append { replica: display_number(replica), key, value: Big(value), count }
         }
         Command::Resign { replica } => wire::Command::Resign { replica: display_number(replica) },
-        Command::ChangeMembers { replica, how: change, who } => wire::Command::ChangeMembers {
+        Command::ChangeMembers { replica, change, nodes } => wire::Command::ChangeMembers {
             replica: display_number(replica),
             how: match change {
                 MemberChange::Add => wire::MemberChange::Add,
@@ -281,18 +281,18 @@ pub(in crate::scenario) fn command_out(command: Command) -> wire::Command {
                 MemberChange::Learn => wire::MemberChange::Learn,
                 MemberChange::Replace => wire::MemberChange::Replace,
             },
-            who: who.iter().map(display_number).collect(),
+            who: nodes.iter().map(display_number).collect(),
         },
         Command::Transfer { replica, to } => {
             wire::Command::Transfer { replica: display_number(replica), to: to.map(display_number) }
         }
-        Command::Ask { replica, ask: StateMachineRequest::Read { key } } => {
+        Command::Ask { replica, request: StateMachineRequest::Read { key } } => {
             wire::Command::Read { replica: display_number(replica), key }
         }
-        Command::Ask { replica, ask: StateMachineRequest::Register } => {
+        Command::Ask { replica, request: StateMachineRequest::Register } => {
             wire::Command::Register { replica: display_number(replica) }
         }
-        Command::Ask { replica, ask: StateMachineRequest::Add { session, number, key, by } } => {
+        Command::Ask { replica, request: StateMachineRequest::Add { session, number, key, by } } => {
             wire::Command::Add { replica: display_number(replica), session, number, key, by }
         }
         Command::TakeSnapshot { replica } => wire::Command::TakeSnapshot { replica: display_number(replica) },
@@ -320,7 +320,7 @@ pub(in crate::scenario) fn command_out(command: Command) -> wire::Command {
                 by_us,
             }
         }
-        Command::PushBack { event: EventName::Client { client, alarm: timer, number }, by_us } => {
+        Command::PushBack { event: EventName::Client { client, timer, number }, by_us } => {
             wire::Command::PushBackClient {
                 client: display_number(client_id(client)),
                 alarm: client_timer_out(timer),
@@ -331,7 +331,7 @@ pub(in crate::scenario) fn command_out(command: Command) -> wire::Command {
         Command::PushBack { event: EventName::Delivery { .. } | EventName::Task { .. }, .. } => {
             unreachable!("the validator lets only timers be pushed back")
         }
-        Command::RunNow { event: EventName::Client { client, alarm: timer, number } } => wire::Command::RunClient {
+        Command::RunNow { event: EventName::Client { client, timer, number } } => wire::Command::RunClient {
             client: display_number(client_id(client)),
             alarm: client_timer_out(timer),
             number,
@@ -458,11 +458,11 @@ pub(in crate::scenario) fn command_in(path: &str, command: &wire::Command) -> Re
             }
         }
         wire::Command::PushBackClient { client, ref alarm, number, by_us } => {
-            let event = EventName::Client { client: read_client(client)?, alarm: client_timer_in(alarm), number };
+            let event = EventName::Client { client: read_client(client)?, timer: client_timer_in(alarm), number };
             Command::PushBack { event, by_us }
         }
         wire::Command::RunClient { client, ref alarm, number } => Command::RunNow {
-            event: EventName::Client { client: read_client(client)?, alarm: client_timer_in(alarm), number },
+            event: EventName::Client { client: read_client(client)?, timer: client_timer_in(alarm), number },
         },
         wire::Command::Delay { from, to, number, is_copy, by_us } => {
             Command::Delay { from: read_endpoint("from", from)?, to: read_endpoint("to", to)?, number, is_copy, by_us }
@@ -512,27 +512,27 @@ pub(in crate::scenario) fn command_in(path: &str, command: &wire::Command) -> Re
         wire::Command::Resign { replica } => Command::Resign { replica: read_node_id("replica", replica)? },
         wire::Command::ChangeMembers { replica, how: ref change, ref who } => Command::ChangeMembers {
             replica: read_node_id("replica", replica)?,
-            how: match change {
+            change: match change {
                 wire::MemberChange::Add => MemberChange::Add,
                 wire::MemberChange::Remove => MemberChange::Remove,
                 wire::MemberChange::Learn => MemberChange::Learn,
                 wire::MemberChange::Replace => MemberChange::Replace,
             },
-            who: nodes_in(&format!("{path}.who"), who)?,
+            nodes: nodes_in(&format!("{path}.who"), who)?,
         },
         wire::Command::Transfer { replica, to } => Command::Transfer {
             replica: read_node_id("replica", replica)?,
             to: to.map(|to| read_node_id("to", to)).transpose()?,
         },
         wire::Command::Read { replica, key } => {
-            Command::Ask { replica: read_node_id("replica", replica)?, ask: StateMachineRequest::Read { key } }
+            Command::Ask { replica: read_node_id("replica", replica)?, request: StateMachineRequest::Read { key } }
         }
         wire::Command::Register { replica } => {
-            Command::Ask { replica: read_node_id("replica", replica)?, ask: StateMachineRequest::Register }
+            Command::Ask { replica: read_node_id("replica", replica)?, request: StateMachineRequest::Register }
         }
         wire::Command::Add { replica, session, number, key, by } => Command::Ask {
             replica: read_node_id("replica", replica)?,
-            ask: StateMachineRequest::Add { session, number, key, by },
+            request: StateMachineRequest::Add { session, number, key, by },
         },
         wire::Command::TakeSnapshot { replica } => Command::TakeSnapshot { replica: read_node_id("replica", replica)? },
         wire::Command::Upgrade { replica } => Command::Upgrade { replica: read_node_id("replica", replica)? },
@@ -681,14 +681,17 @@ fn protocol_out(protocol: &ProtocolSettings) -> wire::Protocol {
             },
             lease_drift_percent: raft.lease_drift_percent,
             sessions_max: raft.sessions_max,
-            off: RULES.iter().filter(|(rule, _)| raft.off.contains(*rule)).map(|(_, name)| name.clone()).collect(),
-            pipelining: raft.off.has_pipelining(),
+            off: RULES.iter().filter(|(rule, _)| raft.options.contains(*rule)).map(|(_, name)| name.clone()).collect(),
+            pipelining: raft.options.has_pipelining(),
             variants: VARIANTS
                 .iter()
-                .filter(|(variant, _)| raft.off.has_variant(*variant))
+                .filter(|(variant, _)| raft.options.has_variant(*variant))
                 .map(|(_, name)| name.clone())
                 .collect(),
-            quorum: raft.off.quorum().map(|quorum| wire::Quorum { election: quorum.election, commit: quorum.commit }),
+            quorum: raft
+                .options
+                .quorum()
+                .map(|quorum| wire::Quorum { election: quorum.election, commit: quorum.commit }),
         }),
     }
 }
@@ -804,7 +807,7 @@ fn protocol_in(protocol: wire::Protocol, behaviour: u16) -> Result<ProtocolSetti
             },
             lease_drift_percent: raft.lease_drift_percent,
             sessions_max: raft.sessions_max,
-            off: options_in(&raft, behaviour),
+            options: options_in(&raft, behaviour),
         }),
     })
 }
@@ -817,7 +820,7 @@ pub(in crate::scenario) fn run_out(run: &Run) -> wire::Scenario {
         names,
         seed,
         links,
-        client: ClientSettings { form: executor_mode, poll_state_max_age_ms },
+        client: ClientSettings { mode: executor_mode, poll_state_max_age_ms },
         protocol,
         extensions,
         starts,
@@ -846,11 +849,11 @@ pub(in crate::scenario) fn run_out(run: &Run) -> wire::Scenario {
         behaviour: match protocol {
             ProtocolSettings::KRaft(settings) if settings.behaviour == Behaviour::Unspecified => Behaviour::V2 as u16,
             ProtocolSettings::KRaft(settings) => settings.behaviour as u16,
-            ProtocolSettings::Classic(settings) => match settings.off.revision() {
+            ProtocolSettings::Classic(settings) => match settings.options.revision() {
                 Revision::Original => 1,
                 // Both of Raft's revisions give the same run in this case, so write the one that every release can
                 // read.
-                Revision::Unspecified if settings.off.has_pipelining() && !run.can_lose_entries() => 1,
+                Revision::Unspecified if settings.options.has_pipelining() && !run.can_lose_entries() => 1,
                 _ => 3,
             },
         },
@@ -923,7 +926,7 @@ pub(in crate::scenario) fn run_in(scenario: wire::Scenario) -> Result<Run, Input
         seed: scenario.seed.0,
         links: links_in(&scenario.links),
         client: ClientSettings {
-            form: match scenario.raft_client.form {
+            mode: match scenario.raft_client.form {
                 wire::Form::SeparateEvents => ExecutorMode::SeparateEvents,
                 wire::Form::OnePoll => ExecutorMode::OnePoll,
             },

@@ -44,7 +44,7 @@ pub struct Episode {
 impl Episode {
     fn record_faults(&mut self, sim: &Sim) {
         for event in sim.last_step() {
-            match event.what {
+            match event.kind {
                 TraceEventKind::Command(Command::Crash { replica, .. }) => self.crashed.insert(replica),
                 TraceEventKind::Command(Command::Restart { replica, .. }) => {
                     self.crashed.remove(replica);

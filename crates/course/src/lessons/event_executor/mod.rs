@@ -18,7 +18,7 @@ pub const PLAN: LessonPlan = LessonPlan::new(Topic::KRaft, play, challenge::spec
 /// Three controllers whose executors run in this mode, after node 1 has been elected.
 fn controllers(seed: u64, mode: ExecutorMode) -> Result<Script, String> {
     let mut run = Script::kraft_with_brokers(seed, 0).session.base().at_start(seed);
-    run.client.form = mode;
+    run.client.mode = mode;
     let mut script = Script::from_run(run);
     script.wait_ms(3_000);
     claim(script.leaders() == [1] && script.log(2).len() == 1, "node 1 is the leader")?;
@@ -41,7 +41,7 @@ fn await_commit(script: &mut Script) -> Result<Beat, String> {
 
 /// The tasks of the last event.
 fn tasks_run(script: &Script) -> impl Iterator<Item = TaskKind> {
-    script.session.last_step().iter().filter_map(|event| match event.what {
+    script.session.last_step().iter().filter_map(|event| match event.kind {
         TraceEventKind::Task { kind, .. } => Some(kind),
         _ => None,
     })

@@ -20,7 +20,7 @@ pub fn spec() -> ChallengeSpec {
             raft_with_manual_elections(3, |raft| {
                 // No heartbeat interferes, and the leader sends the second request without waiting for a response.
                 raft.heartbeat_ms = 30_000;
-                raft.off.set_pipelining(true);
+                raft.options.set_pipelining(true);
             }),
             "cut_at_conflict",
         ))

@@ -15,7 +15,7 @@ pub const PLAN: LessonPlan = LessonPlan::new(Topic::Faults, play, challenge::spe
 /// Three nodes whose leader sends a request without waiting for the previous response, so that one can overtake
 /// another.
 fn pipelining_cluster(seed: u64) -> Script {
-    Script::new(3, seed, Timeouts::Forced).configure(|raft| raft.off.set_pipelining(true))
+    Script::new(3, seed, Timeouts::Forced).configure(|raft| raft.options.set_pipelining(true))
 }
 
 const fn node_2_has_entries(count: u64) -> Condition {

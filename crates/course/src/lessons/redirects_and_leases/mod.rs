@@ -27,8 +27,8 @@ fn misdirected_write(seed: u64) -> Script {
 /// The response that is in flight to the client.
 fn response_in_flight(script: &Script) -> Option<ReplyStatus> {
     script.session.sim().flights().find_map(|(_, flight)| match flight.message {
-        NetworkMessage::Reply(reply) => Some(reply.says),
-        NetworkMessage::Ask(_) | NetworkMessage::Peer(_) => None,
+        NetworkMessage::Reply(reply) => Some(reply.status),
+        NetworkMessage::Request(_) | NetworkMessage::Peer(_) => None,
     })
 }
 
@@ -94,7 +94,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
         response_in_flight(script) == Some(ReplyStatus::Declined { leader: Some(id(2)) })
     })?;
     // The redirect is still in flight, so the client still takes node 1 for the leader.
-    claim(script.log(1).is_empty() && script.session.sim().clients()[0].believes() == id(1), "node 1 appends nothing")?;
+    claim(script.log(1).is_empty() && script.session.sim().clients()[0].assumed_leader() == id(1), "node 1 appends nothing")?;
     let mut chapters = vec![
         Chapter::choices_from_text()
             .on_screen("receipts client log")

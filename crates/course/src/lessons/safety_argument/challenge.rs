@@ -47,7 +47,7 @@ impl Attack {
     fn cluster(&self) -> Run {
         let mut run = raft_with_manual_elections(5, |raft| {
             raft.heartbeat_ms = 55_000;
-            raft.off.set_pipelining(true);
+            raft.options.set_pipelining(true);
         });
         // All nodes start in term 1, with index 1 committed.
         run.starts = [&[1], &[1], &[1], &[1], self.node_5_log].map(|log| initial_state(log, 1, 1)).into();

@@ -24,7 +24,7 @@ fn prepare_attack(attack: &Attack, seed: u64) -> Result<Script, String> {
 
 /// The leader's first heartbeat to node 3 is still in flight when x = 7 is committed.
 fn with_delayed_heartbeat(seed: u64) -> Result<(Script, FlightName), String> {
-    let mut script = challenge::SAME_TERM.script(seed).configure(|raft| raft.off.set_pipelining(false));
+    let mut script = challenge::SAME_TERM.script(seed).configure(|raft| raft.options.set_pipelining(false));
     script.assign_entry_values();
     script.force_timeout(1);
     script.run_until("node 1's election", |script| script.leaders() == [1])?;

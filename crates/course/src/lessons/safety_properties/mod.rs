@@ -13,7 +13,7 @@ pub const PLAN: LessonPlan = LessonPlan::new(Topic::Paper, play, challenge::spec
 
 fn play(seed: u64) -> Result<PlayedLesson, String> {
     // Election Safety: two candidates compete in one term.
-    let mut script = Script::new(3, seed, Timeouts::Forced).configure(|raft| raft.off.set_pipelining(true));
+    let mut script = Script::new(3, seed, Timeouts::Forced).configure(|raft| raft.options.set_pipelining(true));
     let start_beat = script.beat_now();
     script.force_timeout(1);
     script.force_timeout(2);

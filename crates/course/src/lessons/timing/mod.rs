@@ -54,7 +54,7 @@ fn livelock_chapter(script: &mut Script) -> Result<Chapter, String> {
     let second_timeout = script.beat_now().marking_nodes(&[candidate]);
     let is_granted_vote = |event: &TraceEvent| {
         event.replica == id(candidate)
-            && matches!(event.what, TraceEventKind::Delivered { summary, .. } if summary.verdict == Verdict::Granted)
+            && matches!(event.kind, TraceEventKind::Delivered { summary, .. } if summary.verdict == Verdict::Granted)
     };
     script.run_until("a vote", |script| script.session.last_step().iter().any(is_granted_vote))?;
     let late_vote = script.beat_now().marking_nodes(&[candidate]);

@@ -239,7 +239,7 @@ impl ClassicReplica {
     fn end_catch_up_rounds(&mut self, id: ReplicaId, cx: &mut Cx<'_>) {
         let last = self.last_index();
         let Some(leader) = self.leader_state() else { return };
-        let match_index = leader.progress(id).map_or(0, |progress| progress.matched);
+        let match_index = leader.progress(id).map_or(0, |progress| progress.match_index);
         let Some(Change::CatchingUp { next, joiners }) = &mut self.extensions.change else { return };
         let Some(joiner) = joiners.get_mut(id) else { return };
         let timeout_us = u64::from(cx.settings.election_min_ms) * MICROS_PER_MILLI;

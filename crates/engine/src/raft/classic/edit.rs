@@ -44,8 +44,11 @@ impl ClassicReplica {
                 if let Some(progress) = self.role.progress_mut(follower) {
                     // The leader knows where the logs match if nextIndex directly follows matchIndex.
                     let is_streaming = next_index == match_index + 1;
-                    *progress =
-                        Progress { matched: match_index.into(), is_streaming, ..Progress::unknown(next_index.into()) };
+                    *progress = Progress {
+                        match_index: match_index.into(),
+                        is_streaming,
+                        ..Progress::unknown(next_index.into())
+                    };
                 }
                 self.advance_commit(cx);
             }

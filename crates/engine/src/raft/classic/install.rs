@@ -66,7 +66,7 @@ impl ClassicReplica {
         applied!(
             rulebook::SEND_SNAPSHOT,
             ["follower" = follower],
-            ["nextIndex" = progress.next, "lastIncludedIndex" = snapshot.last_included.index]
+            ["nextIndex" = progress.next_index, "lastIncludedIndex" = snapshot.last_included.index]
         );
         cx.note(Note::ChunkSent { to: follower, last: snapshot.last_included.index, chunk, chunks });
         cx.send(follower, ClassicMessage::InstallSnapshot(InstallSnapshot { term, snapshot, chunk, chunks, round }));

@@ -33,7 +33,11 @@ impl<'a> LeaderState<'a> {
     /// matchIndex, which for the leader itself is the index of its last synced entry.
     #[inline]
     pub fn match_index(self, id: ReplicaId) -> u64 {
-        if id == self.id { self.last_synced_index } else { self.progress(id).map_or(0, |progress| progress.matched) }
+        if id == self.id {
+            self.last_synced_index
+        } else {
+            self.progress(id).map_or(0, |progress| progress.match_index)
+        }
     }
 
     /// Whether the leader and every node to which it replicates are known to store the entry at `index`.
@@ -45,7 +49,11 @@ impl<'a> LeaderState<'a> {
     /// them. The result can include the leader itself, whose nextIndex is not maintained.
     #[inline]
     pub fn lagging(self) -> ReplicaSet {
-        self.progress.iter().filter(|(_, progress)| progress.next <= self.last_synced_index).map(|(id, _)| id).collect()
+        self.progress
+            .iter()
+            .filter(|(_, progress)| progress.next_index <= self.last_synced_index)
+            .map(|(id, _)| id)
+            .collect()
     }
 
     /// The nodes that have confirmed this leader for a read: those that responded to the heartbeat with the number

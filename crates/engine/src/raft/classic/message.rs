@@ -51,22 +51,22 @@ pub enum MessageKind {
     PreVote,
     RequestVote,
     /// The response to RequestVote or PreVote.
-    Vote,
+    RequestVoteResponse,
     /// AppendEntries with entries.
     AppendEntries,
     /// AppendEntries without entries.
     Heartbeat,
     /// The response to AppendEntries.
-    Appended,
+    AppendEntriesResponse,
     InstallSnapshot,
     /// The response to InstallSnapshot while chunks are missing.
-    Stored,
+    InstallSnapshotResponse,
     TimeoutNow,
     /// A request for a leadership transfer, which a follower forwards to the leader.
     Transfer,
     ReadIndex,
     /// The response to ReadIndex.
-    ReadIndexAnswer,
+    ReadIndexResponse,
     /// A client request or its response, which is not part of the Raft protocol.
     Client,
 }
@@ -78,15 +78,18 @@ impl MessageSummary<MessageKind> {
         match self.kind {
             MessageKind::PreVote
             | MessageKind::RequestVote
-            | MessageKind::Vote
+            | MessageKind::RequestVoteResponse
             | MessageKind::TimeoutNow
             | MessageKind::Transfer => Traffic::Votes,
-            MessageKind::Appended if self.entries == 0 && self.verdict == Verdict::Plain => Traffic::Quiet,
-            MessageKind::AppendEntries | MessageKind::Appended | MessageKind::InstallSnapshot | MessageKind::Stored => {
-                Traffic::Entries
+            MessageKind::AppendEntriesResponse if self.entries == 0 && self.verdict == Verdict::Acknowledged => {
+                Traffic::Heartbeats
             }
-            MessageKind::Heartbeat => Traffic::Quiet,
-            MessageKind::Client | MessageKind::ReadIndex | MessageKind::ReadIndexAnswer => Traffic::Clients,
+            MessageKind::AppendEntries
+            | MessageKind::AppendEntriesResponse
+            | MessageKind::InstallSnapshot
+            | MessageKind::InstallSnapshotResponse => Traffic::Entries,
+            MessageKind::Heartbeat => Traffic::Heartbeats,
+            MessageKind::Client | MessageKind::ReadIndex | MessageKind::ReadIndexResponse => Traffic::Clients,
         }
     }
 }
@@ -208,38 +211,40 @@ impl ClassicMessage {
         let summary = |kind, epoch: u32, verdict| MessageSummary { kind, epoch, verdict, entries: 0 };
         match self {
             Self::RequestVote(request) => match request.phase {
-                Phase::PreVote => summary(MessageKind::PreVote, request.term, Verdict::Asks),
-                Phase::Vote => summary(MessageKind::RequestVote, request.term, Verdict::Asks),
+                Phase::PreVote => summary(MessageKind::PreVote, request.term, Verdict::Request),
+                Phase::Vote => summary(MessageKind::RequestVote, request.term, Verdict::Request),
             },
             Self::RequestVoteResponse(response) => {
                 let verdict = if response.vote_granted { Verdict::Granted } else { Verdict::Refused };
-                summary(MessageKind::Vote, response.term, verdict)
+                summary(MessageKind::RequestVoteResponse, response.term, verdict)
             }
             Self::AppendEntries(AppendEntries { term, entries: None, .. }) => {
-                summary(MessageKind::Heartbeat, *term, Verdict::Asks)
+                summary(MessageKind::Heartbeat, *term, Verdict::Request)
             }
             Self::AppendEntries(request) => {
                 let entries = u8::try_from(request.entries().len()).unwrap_or(u8::MAX);
-                MessageSummary { entries, ..summary(MessageKind::AppendEntries, request.term, Verdict::Asks) }
+                MessageSummary { entries, ..summary(MessageKind::AppendEntries, request.term, Verdict::Request) }
             }
             Self::AppendEntriesResponse(response) => {
                 let verdict = match response.outcome {
-                    AppendOutcome::Matches { .. } => Verdict::Plain,
+                    AppendOutcome::Matches { .. } => Verdict::Acknowledged,
                     AppendOutcome::Refused { .. } | AppendOutcome::Stale => Verdict::Refused,
                 };
                 MessageSummary {
                     entries: response.entry_count,
-                    ..summary(MessageKind::Appended, response.term, verdict)
+                    ..summary(MessageKind::AppendEntriesResponse, response.term, verdict)
                 }
             }
-            Self::InstallSnapshot(request) => summary(MessageKind::InstallSnapshot, request.term, Verdict::Asks),
-            Self::InstallSnapshotResponse(response) => summary(MessageKind::Stored, response.term, Verdict::Plain),
-            Self::TimeoutNow { term } => summary(MessageKind::TimeoutNow, *term, Verdict::Asks),
-            Self::Transfer { .. } => summary(MessageKind::Transfer, 0, Verdict::Asks),
-            Self::ReadIndex { .. } => summary(MessageKind::ReadIndex, 0, Verdict::Asks),
+            Self::InstallSnapshot(request) => summary(MessageKind::InstallSnapshot, request.term, Verdict::Request),
+            Self::InstallSnapshotResponse(response) => {
+                summary(MessageKind::InstallSnapshotResponse, response.term, Verdict::Acknowledged)
+            }
+            Self::TimeoutNow { term } => summary(MessageKind::TimeoutNow, *term, Verdict::Request),
+            Self::Transfer { .. } => summary(MessageKind::Transfer, 0, Verdict::Request),
+            Self::ReadIndex { .. } => summary(MessageKind::ReadIndex, 0, Verdict::Request),
             Self::ReadIndexResponse { index, .. } => {
                 let verdict = if index.is_some() { Verdict::Granted } else { Verdict::Refused };
-                summary(MessageKind::ReadIndexAnswer, 0, verdict)
+                summary(MessageKind::ReadIndexResponse, 0, verdict)
             }
         }
     }
@@ -253,15 +258,15 @@ impl ClassicMessage {
                 put("lastLogTerm", Value::Number(request.last_log.term.into()));
                 put("lastLogIndex", Value::Number(request.last_log.index));
                 if request.phase == Phase::PreVote {
-                    put("preVote", Value::Yes(true));
+                    put("preVote", Value::Bool(true));
                 }
                 if request.is_transfer {
-                    put("leadershipTransfer", Value::Yes(true));
+                    put("leadershipTransfer", Value::Bool(true));
                 }
             }
             Self::RequestVoteResponse(response) => {
                 put("term", Value::Number(response.term.into()));
-                put("voteGranted", Value::Yes(response.vote_granted));
+                put("voteGranted", Value::Bool(response.vote_granted));
             }
             Self::AppendEntries(request) => {
                 put("term", Value::Number(request.term.into()));
@@ -273,7 +278,7 @@ impl ClassicMessage {
             }
             Self::AppendEntriesResponse(response) => {
                 put("term", Value::Number(response.term.into()));
-                put("success", Value::Yes(matches!(response.outcome, AppendOutcome::Matches { .. })));
+                put("success", Value::Bool(matches!(response.outcome, AppendOutcome::Matches { .. })));
                 match response.outcome {
                     AppendOutcome::Matches { index } => put("matches up to", Value::Number(index)),
                     AppendOutcome::Refused { prev_log_index, hint } => {
@@ -290,7 +295,7 @@ impl ClassicMessage {
                 put("lastIncludedTerm", Value::Number(snapshot.last_included.term.into()));
                 put("lastIncludedIndex", Value::Number(snapshot.last_included.index));
                 put("offset", Value::Number((*chunk).into()));
-                put("done", Value::Yes(chunk + 1 == *chunks));
+                put("done", Value::Bool(chunk + 1 == *chunks));
                 put("data[]", Value::Map(snapshot.map.clone()));
                 put_round(*round, put);
             }
@@ -306,7 +311,7 @@ impl ClassicMessage {
             Self::ReadIndex { .. } => {}
             Self::ReadIndexResponse { index, .. } => match index {
                 Some(index) => put("readIndex", Value::Number(*index)),
-                None => put("leads", Value::Yes(false)),
+                None => put("leads", Value::Bool(false)),
             },
         }
     }

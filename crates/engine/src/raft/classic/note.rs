@@ -295,7 +295,7 @@ impl Note {
             Self::Granted { .. } | Self::VotedAgain { .. } => (NoteCategory::Vote, 7),
             Self::Refused { .. } => (NoteCategory::VoteRefused, 7),
             Self::Ignored { .. } => (NoteCategory::Refusal, 7),
-            Self::Overwrote { .. } => (NoteCategory::Cut, 7),
+            Self::Overwrote { .. } => (NoteCategory::Truncation, 7),
             Self::Members { .. } | Self::ChangeEnded { .. } | Self::CatchingUp { .. } => (NoteCategory::Voters, 8),
             Self::HandsOver { .. } | Self::ToldToStand { .. } | Self::KeepsLeading { .. } => (NoteCategory::Request, 8),
             Self::Answered { .. } | Self::ReadWaits => (NoteCategory::Request, 8),
@@ -307,7 +307,7 @@ impl Note {
             Self::PassedOn { .. } | Self::AsksForReadIndex { .. } => (NoteCategory::Request, 6),
             Self::NoVote => (NoteCategory::Other, 3),
             Self::Committed { .. } => (NoteCategory::Commit, 6),
-            Self::Took { .. } => (NoteCategory::Taken, 5),
+            Self::Took { .. } => (NoteCategory::WriteAccepted, 5),
             Self::Counted { .. } => (NoteCategory::Count, 5),
             Self::NoOp { .. } | Self::Appended { .. } => (NoteCategory::Log, 5),
             Self::Rival { .. } | Self::Stale { .. } | Self::Mismatch { .. } => (NoteCategory::Refusal, 4),
@@ -318,6 +318,6 @@ impl Note {
                 (NoteCategory::Other, 1)
             }
         };
-        NoteSummary { theme: category, weight }
+        NoteSummary { category, weight }
     }
 }

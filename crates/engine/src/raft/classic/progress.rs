@@ -46,9 +46,9 @@ pub(super) enum Update {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Progress {
     /// nextIndex: the next entry to send.
-    pub next: u64,
+    pub next_index: u64,
     /// matchIndex: the highest index that is known to match the leader's log; 0 while unknown.
-    pub matched: u64,
+    pub match_index: u64,
     /// Whether the leader knows where the logs match. With pipelining, it then sends entries without waiting for
     /// responses. Until then it *probes*, with one request at a time.
     pub is_streaming: bool,
@@ -65,13 +65,12 @@ pub struct Progress {
 }
 
 impl Progress {
-    /// The initial progress of a follower whose log the leader knows nothing about: nextIndex is `next`, and matchIndex
-    /// is 0.
+    /// The initial progress of a follower whose log the leader knows nothing about: matchIndex is 0.
     #[must_use]
-    pub const fn unknown(next: u64) -> Self {
+    pub const fn unknown(next_index: u64) -> Self {
         // Every log matches at index 0, so no probing is needed.
-        let is_streaming = next == 1;
-        Self { next, matched: 0, is_streaming, is_waiting: false, heard_us: None, round: 0, sending: None }
+        let is_streaming = next_index == 1;
+        Self { next_index, match_index: 0, is_streaming, is_waiting: false, heard_us: None, round: 0, sending: None }
     }
 
     /// Records that the follower has responded in heartbeat round `round`. Returns whether that round is new.
@@ -90,11 +89,11 @@ impl Progress {
     /// past them.
     pub(super) fn mark_in_flight(&mut self, follower: ReplicaId, count: u64, options: RuleOptions) {
         if self.is_pipelined(options) {
-            let next_index = self.next + count;
+            let next_index = self.next_index + count;
             if count > 0 {
                 applied!(rulebook::PIPELINE, ["follower" = follower], ["nextIndex" = next_index]);
             }
-            self.next = next_index;
+            self.next_index = next_index;
         } else {
             // Without pipelining, the leader waits only for a request with entries, so that a heartbeat in flight does
             // not delay a new entry. With pipelining, this request is a probe, and the leader waits even if it is
@@ -113,17 +112,17 @@ impl Progress {
         log_start_index: u64,
         options: RuleOptions,
     ) -> Update {
-        let Self { next: next_index, matched: match_index, .. } = *self;
+        let Self { next_index, match_index, .. } = *self;
         let index = if options.has_variant(Variant::MatchFromLogEnd) { last_index } else { index };
         if index > match_index {
             let match_index = index.min(last_index);
             self.resume_sending(match_index, log_start_index, options);
-            (self.matched, self.next) = (match_index, next_index.max(match_index + 1));
+            (self.match_index, self.next_index) = (match_index, next_index.max(match_index + 1));
             applied!(
                 *options.displayed_rule(&rulebook::MATCH_INDEX),
                 ["follower" = follower],
                 ["matchIndex" = match_index],
-                ["nextIndex" = self.next]
+                ["nextIndex" = self.next_index]
             );
             return Update::MatchRaised(match_index);
         }
@@ -134,7 +133,7 @@ impl Progress {
                 ["follower" = follower],
                 ["new" = index, "matchIndex" = match_index]
             );
-            self.matched = index;
+            self.match_index = index;
             return Update::MatchLowered(index);
         }
         // The acknowledgement does not raise matchIndex, but it may answer a probe, so the leader stops waiting. If
@@ -152,7 +151,7 @@ impl Progress {
     fn resume_sending(&mut self, match_index: u64, log_start_index: u64, options: RuleOptions) {
         // Without pipelining, the leader is waiting for the entry at nextIndex to be acknowledged. A response that
         // acknowledges less, such as that to an earlier heartbeat, does not end the wait.
-        let ends_wait = options.has_pipelining() || match_index >= self.next;
+        let ends_wait = options.has_pipelining() || match_index >= self.next_index;
         // The transfer must continue if the follower is still behind the snapshot, and the entries that it needs next
         // have been compacted.
         let needs_snapshot = self.sending.as_ref().is_some_and(|transfer| {
@@ -168,7 +167,7 @@ impl Progress {
     /// Lowers nextIndex after a failed consistency check (§5.3), unless the rejection is out of date.
     pub(super) fn record_rejection(&mut self, rejection: Rejection, options: RuleOptions) -> Update {
         let Rejection { follower, prev_log_index, hinted_index, is_prev_acknowledged } = rejection;
-        let Self { next: next_index, matched: match_index, .. } = *self;
+        let Self { next_index, match_index, .. } = *self;
         let new_prev_log_index = if self.sending.is_some() {
             // A snapshot transfer is in progress, and the leader sends no AppendEntries until it ends.
             return Update::NothingNew;
@@ -192,7 +191,7 @@ impl Progress {
                 ["follower" = follower],
                 ["prevLogIndex" = prev_log_index, "matchIndex" = match_index]
             );
-            self.matched = 0;
+            self.match_index = 0;
             hinted_index.min(prev_log_index.saturating_sub(1))
         } else {
             // The follower has acknowledged this index, and the rejection may be older than that acknowledgement, so
@@ -200,13 +199,13 @@ impl Progress {
             self.is_waiting &= !options.has_pipelining();
             return Update::Contradicted(match_index);
         };
-        (self.next, self.is_streaming, self.is_waiting) = (new_prev_log_index + 1, false, false);
+        (self.next_index, self.is_streaming, self.is_waiting) = (new_prev_log_index + 1, false, false);
         applied!(
             *options.displayed_rule(&rulebook::NEXT_INDEX),
             ["follower" = follower],
-            ["new" = self.next, "nextIndex" = next_index]
+            ["new" = self.next_index, "nextIndex" = next_index]
         );
-        Update::Retry(self.next)
+        Update::Retry(self.next_index)
     }
 
     /// Starts to transfer `latest`, unless a transfer is in progress. Returns the snapshot and the chunk to send.

@@ -57,7 +57,7 @@ pub struct ClassicReplica {
     pub(super) id: ReplicaId,
     /// The voters of the current configuration, with the quorum that elects a leader.
     pub(super) voters: Voters,
-    /// The disabled rules and selected variants: a copy of `ClassicSettings::off`. `poll_state`, `handle`,
+    /// The disabled rules and selected variants: a copy of `ClassicSettings::options`. `poll_state`, `handle`,
     /// `poll_listeners` and `request` refresh the copy when they start, so a caller can pass other settings to see what
     /// the node would do under other rules.
     pub(super) options: RuleOptions,
@@ -377,7 +377,7 @@ impl Replica for ClassicReplica {
 
     fn start(id: ReplicaId, replicas: u8, disk: Disk, cx: &mut Cx<'_>) -> Self {
         let Disk { term, voted, log, commit, members, snapshot } = disk;
-        let options = cx.settings.off;
+        let options = cx.settings.options;
         let members = if members.is_empty() { Members::since((0, cx.settings.initial(replicas))) } else { members };
         // The entries that a snapshot covers are committed.
         let snapshot_index = snapshot.as_ref().map_or(0, |snapshot| snapshot.last_included.index);
@@ -427,7 +427,7 @@ impl Replica for ClassicReplica {
     }
 
     fn poll_state(&mut self, cx: &mut Cx<'_>) -> bool {
-        self.options = cx.settings.off;
+        self.options = cx.settings.options;
         // After a possible change of role, return true, so that another poll does the work of the new role.
         if self.timers.is_expired(ELECTION, cx.now_us) && !self.is_leader() {
             self.on_election_timeout(cx);
@@ -452,7 +452,7 @@ impl Replica for ClassicReplica {
     }
 
     fn handle(&mut self, from: ReplicaId, message: ClassicMessage, cx: &mut Cx<'_>) {
-        self.options = cx.settings.off;
+        self.options = cx.settings.options;
         match message {
             ClassicMessage::RequestVote(request) => match request.phase {
                 Phase::PreVote => self.on_pre_vote(from, request, cx),
@@ -479,7 +479,7 @@ impl Replica for ClassicReplica {
     }
 
     fn poll_listeners(&mut self, cx: &mut Cx<'_>) {
-        self.options = cx.settings.off;
+        self.options = cx.settings.options;
         let before = self.listener.next_offset();
         let rules = SessionRules {
             sessions_max: cx.settings.sessions_max.into(),
@@ -513,13 +513,13 @@ impl Replica for ClassicReplica {
     }
 
     fn request(&mut self, request: UserRequest, cx: &mut Cx<'_>) -> Result<Option<u64>, RequestError> {
-        self.options = cx.settings.off;
+        self.options = cx.settings.options;
         match request {
             UserRequest::Resign { .. } | UserRequest::Upgrade { .. } => Err(RequestError::NoSuchThing),
             UserRequest::TakeSnapshot => self.take_snapshot(cx),
-            UserRequest::ChangeMembers { how: change, who } => self.change_members(change, who, cx),
+            UserRequest::ChangeMembers { change, nodes } => self.change_members(change, nodes, cx),
             UserRequest::Transfer { to } => self.transfer_leadership(to, cx),
-            UserRequest::Ask { ticket, ask: request } => {
+            UserRequest::Ask { ticket, request } => {
                 self.on_client_request(ticket, request, cx);
                 Ok(None)
             }
@@ -659,8 +659,8 @@ impl Replica for ClassicReplica {
         let view = |(id, progress): (ReplicaId, &Progress)| PeerView {
             id,
             is_voter: self.voters.contains(id),
-            matched: Some(if id == self.id { self.last_index() } else { progress.matched }),
-            next: Some(progress.next - 1),
+            matched: Some(if id == self.id { self.last_index() } else { progress.match_index }),
+            next: Some(progress.next_index - 1),
             heard_us: progress.heard_us,
             is_counted: heard.contains(id),
         };

@@ -3,8 +3,7 @@
 //! The paper's rules come first. The functions below them contain the deviations that a user can select to see what
 //! breaks: a disabled [`Rule`] or a [`Variant`]. Both are off by default.
 //!
-//! [`Progress`] updates a follower's nextIndex (`next`) and matchIndex (`matched`), and handles flow control and late
-//! responses.
+//! [`Progress`] updates a follower's nextIndex and matchIndex, and handles flow control and late responses.
 
 use super::arguments::{AppendEntries, AppendEntriesResponse, AppendOutcome};
 use super::entry_id::EntryId;
@@ -78,7 +77,7 @@ impl ClassicReplica {
     /// Sends a follower the entries from its nextIndex, if any (§5.3), or a snapshot if they are compacted (§7).
     fn send_append_entries(&mut self, follower: ReplicaId, cx: &mut Cx<'_>) {
         let Some(progress) = self.role.progress_mut(follower) else { return };
-        let Progress { next: next_index, matched: match_index, .. } = *progress;
+        let Progress { next_index, match_index, .. } = *progress;
         let prev_log_index = next_index - 1;
         if progress.sending.is_some() || prev_log_index < self.log.start().end_offset {
             return self.send_chunk(follower, cx);
@@ -243,7 +242,7 @@ impl ClassicReplica {
     /// Whether a follower lacks entries that can be sent without waiting for a response.
     fn can_send_entries(&self, follower: ReplicaId, settings: &ClassicSettings) -> bool {
         let Some(progress) = self.leader_state().and_then(|leader| leader.progress(follower)) else { return false };
-        let Progress { next: next_index, matched: match_index, is_waiting, .. } = *progress;
+        let Progress { next_index, match_index, is_waiting, .. } = *progress;
         let window = IN_FLIGHT_REQUESTS_MAX * u64::from(settings.batch);
         next_index <= self.last_index().min(self.sync_limit.end)
             && progress.sending.is_none()

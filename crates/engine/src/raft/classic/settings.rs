@@ -94,7 +94,7 @@ pub struct ClassicSettings {
     pub sessions_max: u8,
     /// The rule options: disabled rules, variants, quorum sizes, pipelining and the revision of the rules. The field is
     /// named after the rules that are switched off.
-    pub off: RuleOptions,
+    pub options: RuleOptions,
 }
 
 impl Default for ClassicSettings {
@@ -115,7 +115,7 @@ impl Default for ClassicSettings {
             reads: Reads::default(),
             lease_drift_percent: 10,
             sessions_max: 8,
-            off: RuleOptions::default(),
+            options: RuleOptions::default(),
         }
     }
 }
@@ -125,7 +125,7 @@ impl ClassicSettings {
     #[must_use]
     #[inline]
     pub const fn has(&self, rule: Rule) -> bool {
-        !self.off.contains(rule)
+        !self.options.contains(rule)
     }
 
     /// The initial configuration of a cluster with `replicas` nodes.

@@ -101,8 +101,8 @@ impl Role {
                     if !out.is_preview {
                         out.u8(id.0);
                     }
-                    out.u64(progress.next);
-                    out.u64(progress.matched);
+                    out.u64(progress.next_index);
+                    out.u64(progress.match_index);
                     out.bool(progress.is_streaming);
                     out.bool(progress.is_waiting);
                     out.option(progress.heard_us);

@@ -91,7 +91,7 @@ impl ClassicReplica {
             return;
         };
         let is_caught_up = self.role.progress_mut(transfer.to).is_some_and(|progress| {
-            let match_index = progress.matched;
+            let match_index = progress.match_index;
             check!(rulebook::TRANSFER, match_index == last, ["matchIndex" = match_index, "lastLogIndex" = last])
         });
         if is_caught_up || !self.options.enforces(Rule::TransferWhenCaughtUp) {

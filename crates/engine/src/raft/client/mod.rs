@@ -54,7 +54,7 @@ pub enum ExecutorMode {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct ClientSettings {
     /// The executor mode.
-    pub form: ExecutorMode,
+    pub mode: ExecutorMode,
     /// Separate events: the state is polled before a message if the last state poll is older than this.
     pub poll_state_max_age_ms: u32,
 }
@@ -157,7 +157,7 @@ impl<X: EventExecutor<Task>> RaftClient<X> {
         };
         // With one poll event, the timers need no tasks yet: the first poll schedules its successor for the earliest
         // deadline.
-        if settings.form == ExecutorMode::SeparateEvents {
+        if settings.mode == ExecutorMode::SeparateEvents {
             client.schedule_effects(env);
         }
         client

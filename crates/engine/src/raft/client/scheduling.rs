@@ -26,7 +26,7 @@ impl<X: EventExecutor<Task>> RaftClient<X> {
     /// Queues a state poll. With one poll event, makes the poll due at once.
     #[inline]
     pub fn queue_poll(&mut self, env: &mut Environment<'_>) {
-        match self.settings.form {
+        match self.settings.mode {
             ExecutorMode::SeparateEvents => self.queue_poll_state(env),
             ExecutorMode::OnePoll => self.poll_at(self.executor.now_us(), env),
         }
@@ -35,7 +35,7 @@ impl<X: EventExecutor<Task>> RaftClient<X> {
     /// Queues an inbound message, which a later task handles.
     #[inline]
     pub fn receive(&mut self, from: ReplicaId, message: AnyMessage, env: &mut Environment<'_>) {
-        match self.settings.form {
+        match self.settings.mode {
             ExecutorMode::SeparateEvents => {
                 if !self.has_recent_poll() {
                     self.queue_poll_state(env);
@@ -62,7 +62,7 @@ impl<X: EventExecutor<Task>> RaftClient<X> {
     /// Forces an armed timer to expire now, by queueing the task that fires it.
     #[inline]
     pub fn hurry(&mut self, timer: Timer, env: &mut Environment<'_>) {
-        match self.settings.form {
+        match self.settings.mode {
             ExecutorMode::SeparateEvents => {
                 if let Some(task) = self.timer_tasks[timer.index()].take() {
                     self.executor.cancel(task);
@@ -98,7 +98,7 @@ impl<X: EventExecutor<Task>> RaftClient<X> {
 
     /// Reschedules the tasks of all armed timers, after their deadlines or the clock have changed.
     fn reschedule_timers(&mut self, env: &mut Environment<'_>) {
-        match self.settings.form {
+        match self.settings.mode {
             ExecutorMode::SeparateEvents => {
                 // Mark the timers as changed, so that `schedule_effects` replaces their tasks. A timer whose task was
                 // dropped by an injected fault (see `lose`) does not get a new one.
@@ -281,7 +281,7 @@ impl<X: EventExecutor<Task>> RaftClient<X> {
     /// Handles the effects that concern the executor, by scheduling the timer tasks and the listener update.
     #[inline]
     pub(super) fn schedule_effects(&mut self, env: &mut Environment<'_>) {
-        match self.settings.form {
+        match self.settings.mode {
             ExecutorMode::SeparateEvents => self.schedule_separate_events(env),
             ExecutorMode::OnePoll => {
                 env.effects.timers.clear();

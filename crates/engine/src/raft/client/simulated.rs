@@ -37,7 +37,7 @@ impl RaftClient<MockEventExecutor<Task>> {
     /// [dropped](Self::lose) by an injected fault.
     #[inline]
     pub fn waking(&self) -> impl Iterator<Item = (Timer, TimerState)> {
-        let has_task = |timer: Timer| match self.settings.form {
+        let has_task = |timer: Timer| match self.settings.mode {
             ExecutorMode::SeparateEvents => self.timer_tasks[timer.index()].is_some(),
             ExecutorMode::OnePoll => self.poll_task.is_some(),
         };
@@ -128,7 +128,7 @@ impl RaftClient<MockEventExecutor<Task>> {
     pub fn reserve_for_message(&mut self, time: &MockTime) -> Option<(bool, u64)> {
         self.executor.see(time);
         let is_busy = self.state_poll_task.is_some() || self.executor.next_due_us() <= self.executor.now_us();
-        if is_busy || self.settings.form != ExecutorMode::SeparateEvents {
+        if is_busy || self.settings.mode != ExecutorMode::SeparateEvents {
             return None;
         }
         let polls_first = !self.has_recent_poll();

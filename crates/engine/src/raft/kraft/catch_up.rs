@@ -123,7 +123,7 @@ impl KRaftReplica {
             self.record_contact(from, directory, cx);
         }
         let header = self.response_header(found.as_ref().err().copied().unwrap_or(ErrorCode::None));
-        Body::FetchSnapshotResponse { answer: header, position, snapshot: found.ok() }
+        Body::FetchSnapshotResponse { header, position, snapshot: found.ok() }
     }
 
     pub(super) fn send_snapshot_fetch(&mut self, leader: ReplicaId, download: Download, cx: &mut Cx<'_>) {

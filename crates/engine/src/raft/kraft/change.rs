@@ -207,7 +207,7 @@ impl KRaftReplica {
         let epoch = if let Change::Update { epoch, .. } = change { epoch } else { self.signed_epoch() };
         let kind = change.kind();
         if let Err(error) = self.check_leader_request(from, epoch, cx) {
-            return Some(Body::ChangeResponse { kind, answer: self.response_header(error) });
+            return Some(Body::ChangeResponse { kind, header: self.response_header(error) });
         }
         let error = match self.begin_change(Some((from, correlation)), change, cx) {
             Ok(false) => return None,
@@ -217,7 +217,7 @@ impl KRaftReplica {
                 error_code(error)
             }
         };
-        Some(Body::ChangeResponse { kind, answer: self.response_header(error) })
+        Some(Body::ChangeResponse { kind, header: self.response_header(error) })
     }
 
     /// Handles a user's request to add or remove a voter. The user names only the node, so the leader looks up its
@@ -408,7 +408,7 @@ impl KRaftReplica {
 
     fn respond_to_change(&self, pending: &PendingChange, error: ErrorCode, cx: &mut Cx<'_>) {
         if let Some((to, correlation)) = pending.requester {
-            let body = Body::ChangeResponse { kind: pending.kind, answer: self.response_header(error) };
+            let body = Body::ChangeResponse { kind: pending.kind, header: self.response_header(error) };
             cx.send(to, KRaftMessage { address: Address::default(), correlation, body });
         }
     }

@@ -109,7 +109,7 @@ impl Replica for KRaftReplica {
             UserRequest::Append { epoch, key, value, count } => {
                 Ok(Some(self.prepare_append(epoch, key, value, count, cx)?))
             }
-            UserRequest::ChangeMembers { how: kind, who: nodes } => {
+            UserRequest::ChangeMembers { change: kind, nodes } => {
                 let is_added = match kind {
                     MemberChange::Add => true,
                     MemberChange::Remove => false,

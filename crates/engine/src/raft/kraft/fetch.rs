@@ -52,7 +52,7 @@ impl KRaftReplica {
         let is_empty = matches!(
             body,
             Body::FetchResponse {
-                answer: super::ResponseHeader { error: ErrorCode::None, .. },
+                header: super::ResponseHeader { error: ErrorCode::None, .. },
                 outcome: FetchOutcome::Records(None),
                 ..
             }
@@ -86,7 +86,7 @@ impl KRaftReplica {
 
     pub(super) fn fetch_error(&self, error: ErrorCode) -> Body {
         Body::FetchResponse {
-            answer: self.response_header(error),
+            header: self.response_header(error),
             high_watermark: -1,
             outcome: FetchOutcome::Records(None),
         }
@@ -103,7 +103,7 @@ impl KRaftReplica {
         if let Some(id) = self.needed_snapshot(offset, last_epoch) {
             cx.note(Note::ToldSnapshot { to: fetch.from, end_offset: id.end_offset });
             return Body::FetchResponse {
-                answer: self.response_header(ErrorCode::None),
+                header: self.response_header(ErrorCode::None),
                 high_watermark: self.high_watermark.map_or(-1, signed),
                 outcome: FetchOutcome::Snapshot(id),
             };
@@ -120,7 +120,7 @@ impl KRaftReplica {
         if let Some(diverging) = diverging {
             cx.note(Note::ToldDiverging { to: fetch.from, epoch: diverging.epoch, end_offset: diverging.end_offset });
             return Body::FetchResponse {
-                answer: self.response_header(ErrorCode::None),
+                header: self.response_header(ErrorCode::None),
                 high_watermark: self.high_watermark.map_or(-1, signed),
                 outcome: FetchOutcome::Diverging(diverging),
             };
@@ -135,7 +135,7 @@ impl KRaftReplica {
             cx.note(Note::Served { to: fetch.from, offset, records });
         }
         Body::FetchResponse {
-            answer: self.response_header(ErrorCode::None),
+            header: self.response_header(ErrorCode::None),
             high_watermark: self.high_watermark.map_or(-1, signed),
             outcome: FetchOutcome::Records(records),
         }
@@ -250,7 +250,7 @@ impl KRaftReplica {
                 let fetch = self.parked.remove(index);
                 let body = Body::FetchResponse {
                     // This replica was the leader of the request's epoch when it parked the request.
-                    answer: super::ResponseHeader { error: ErrorCode::None, leader: Some(self.id), epoch: fetch.epoch },
+                    header: super::ResponseHeader { error: ErrorCode::None, leader: Some(self.id), epoch: fetch.epoch },
                     high_watermark: fetch.arrival_high_watermark,
                     outcome: FetchOutcome::Records(None),
                 };
@@ -359,7 +359,7 @@ impl KRaftReplica {
                 if let Ok(leader_high_watermark) = u64::try_from(high_watermark) {
                     let to = leader_high_watermark.min(end_offset);
                     if let Some(from) = self.high_watermark.filter(|&current| to < current) {
-                        cx.fail(Fault::HighWatermarkBack { from, to });
+                        cx.fail(Fault::HighWatermarkDecrease { from, to });
                         return true;
                     }
                     if self.high_watermark.is_none_or(|current| to > current) {
@@ -383,7 +383,7 @@ impl KRaftReplica {
 /// Records a successful Fetch response as an applied rule, for display. Any other response is already explained by the
 /// check that failed.
 fn report_response(to: ReplicaId, body: &Body) {
-    if let Body::FetchResponse { answer: header, high_watermark, outcome: FetchOutcome::Records(records) } = body
+    if let Body::FetchResponse { header, high_watermark, outcome: FetchOutcome::Records(records) } = body
         && header.error == ErrorCode::None
     {
         applied!(

@@ -34,7 +34,7 @@ impl KRaftReplica {
                 // The records in the leader's write buffer, which are not in the log yet.
                 put("lingering records", Value::Number(self.waiting_records() as u64));
             }
-            Role::Follower { has_fetched, .. } => put("has fetched from leader", Value::Yes(*has_fetched)),
+            Role::Follower { has_fetched, .. } => put("has fetched from leader", Value::Bool(*has_fetched)),
             Role::Prospective { tally, .. } | Role::Candidate { tally, .. } => {
                 put("granted by", Value::Nodes(tally.granted));
                 put("refused by", Value::Nodes(tally.refused));
@@ -107,18 +107,18 @@ impl KRaftMessage {
                 put("replicaEpoch", Value::Signed((*epoch).into()));
                 put("lastOffsetEpoch", Value::Signed((*last_epoch).into()));
                 put("lastOffset", Value::Signed(*last_offset));
-                put("preVote", Value::Yes(*pre_vote));
+                put("preVote", Value::Bool(*pre_vote));
             }
-            Body::VoteResponse { answer: header, granted } => {
+            Body::VoteResponse { header, granted } => {
                 put_header(header, put);
-                put("voteGranted", Value::Yes(*granted));
+                put("voteGranted", Value::Bool(*granted));
             }
             Body::BeginQuorumEpochRequest { leader, epoch } => put_leadership(*leader, *epoch, put),
             Body::EndQuorumEpochRequest { leader, epoch, successors } => {
                 put_leadership(*leader, *epoch, put);
                 put("preferredCandidates", Value::Ranked(successors.iter().collect()));
             }
-            Body::BeginQuorumEpochResponse { answer: header } | Body::EndQuorumEpochResponse { answer: header } => {
+            Body::BeginQuorumEpochResponse { header } | Body::EndQuorumEpochResponse { header } => {
                 put_header(header, put);
             }
             Body::FetchRequest { epoch, offset, last_epoch, high_watermark, max_wait_ms } => {
@@ -129,7 +129,7 @@ impl KRaftMessage {
                 put("highWatermark", Value::Signed(*high_watermark));
                 put("maxWaitMs", Value::Signed((*max_wait_ms).into()));
             }
-            Body::FetchResponse { answer: header, high_watermark, outcome } => {
+            Body::FetchResponse { header, high_watermark, outcome } => {
                 put_header(header, put);
                 put("highWatermark", Value::Signed(*high_watermark));
                 match outcome {
@@ -144,7 +144,7 @@ impl KRaftMessage {
                 put("snapshotId", Value::EpochEnd(*id));
                 put("position", Value::Signed((*position).into()));
             }
-            Body::FetchSnapshotResponse { answer: header, position, snapshot } => {
+            Body::FetchSnapshotResponse { header, position, snapshot } => {
                 put_header(header, put);
                 put("position", Value::Signed((*position).into()));
                 if let Some(snapshot) = snapshot {
@@ -159,14 +159,16 @@ impl KRaftMessage {
                 put("voterId", Value::Node(Some(voter)));
                 put("voterDirectoryId", Value::Number(directory.into()));
                 match *change {
-                    Change::Add { acks_when_committed, .. } => put("ackWhenCommitted", Value::Yes(acks_when_committed)),
+                    Change::Add { acks_when_committed, .. } => {
+                        put("ackWhenCommitted", Value::Bool(acks_when_committed))
+                    }
                     Change::Remove { .. } => {}
                     Change::Update { epoch, .. } => put("currentLeaderEpoch", Value::Signed(epoch.into())),
                 }
             }
             // Of the three responses to a voter change, only this one has a leader and an epoch in Kafka.
-            Body::ChangeResponse { kind: ChangeKind::Update, answer: header } => put_header(header, put),
-            Body::ChangeResponse { answer: ResponseHeader { error, .. }, .. }
+            Body::ChangeResponse { kind: ChangeKind::Update, header } => put_header(header, put),
+            Body::ChangeResponse { header: ResponseHeader { error, .. }, .. }
             | Body::ApiVersionsResponse { error, .. } => {
                 put("errorCode", Value::Word(error_name(*error)));
             }

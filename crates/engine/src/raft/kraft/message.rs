@@ -174,7 +174,7 @@ pub enum Body {
     },
     /// The response to both Vote and PreVote.
     VoteResponse {
-        answer: ResponseHeader,
+        header: ResponseHeader,
         granted: bool,
     },
     /// Announces the leader of an epoch to a voter.
@@ -183,7 +183,7 @@ pub enum Body {
         epoch: i32,
     },
     BeginQuorumEpochResponse {
-        answer: ResponseHeader,
+        header: ResponseHeader,
     },
     /// Announces that the leader has resigned, so that the voters need not wait for the fetch timeout.
     EndQuorumEpochRequest {
@@ -192,7 +192,7 @@ pub enum Body {
         successors: Successors,
     },
     EndQuorumEpochResponse {
-        answer: ResponseHeader,
+        header: ResponseHeader,
     },
     /// Requests the records from `offset` on, and acknowledges all earlier records.
     FetchRequest {
@@ -208,7 +208,7 @@ pub enum Body {
         max_wait_ms: i32,
     },
     FetchResponse {
-        answer: ResponseHeader,
+        header: ResponseHeader,
         /// The leader's high watermark; -1 if unknown.
         high_watermark: i64,
         outcome: FetchOutcome,
@@ -223,7 +223,7 @@ pub enum Body {
         position: i32,
     },
     FetchSnapshotResponse {
-        answer: ResponseHeader,
+        header: ResponseHeader,
         /// The start of the chunk, in records from the start of the snapshot.
         position: i32,
         /// The snapshot; `None` after an error. To avoid copying, every response points to the whole snapshot, but the
@@ -236,7 +236,7 @@ pub enum Body {
     /// receiver therefore ignores both fields in a response to AddRaftVoter or RemoveRaftVoter.
     ChangeResponse {
         kind: ChangeKind,
-        answer: ResponseHeader,
+        header: ResponseHeader,
     },
     /// Asks a node which kraft.version it supports, before the leader adds it as a voter.
     ApiVersionsRequest,
@@ -311,23 +311,23 @@ pub enum MessageKind {
     EndQuorumEpoch,
     Fetch,
     /// The response to Vote or PreVote. A response does not say which of the two it answers.
-    VoteAnswer,
+    VoteResponse,
     /// The response to BeginQuorumEpoch.
-    BeginQuorumEpochAnswer,
+    BeginQuorumEpochResponse,
     /// The response to EndQuorumEpoch.
-    EndQuorumEpochAnswer,
+    EndQuorumEpochResponse,
     /// The response to Fetch.
-    FetchAnswer,
+    FetchResponse,
     FetchSnapshot,
     /// The response to FetchSnapshot.
-    FetchSnapshotAnswer,
+    FetchSnapshotResponse,
     /// AddRaftVoter, RemoveRaftVoter or UpdateRaftVoter.
     ChangeVoters(ChangeKind),
     /// The response to AddRaftVoter, RemoveRaftVoter or UpdateRaftVoter.
-    ChangeVotersAnswer(ChangeKind),
+    ChangeVotersResponse(ChangeKind),
     ApiVersions,
     /// The response to ApiVersions.
-    ApiVersionsAnswer,
+    ApiVersionsResponse,
     /// A client's request or the response to it, which is not part of the protocol.
     Client,
 }
@@ -345,7 +345,7 @@ impl ResponseHeader {
     }
 
     const fn verdict(self) -> Verdict {
-        if matches!(self.error, ErrorCode::None) { Verdict::Plain } else { Verdict::Refused }
+        if matches!(self.error, ErrorCode::None) { Verdict::Acknowledged } else { Verdict::Refused }
     }
 }
 
@@ -354,16 +354,16 @@ impl MessageSummary<MessageKind> {
     #[must_use]
     pub const fn traffic(&self) -> Traffic {
         match self.kind {
-            MessageKind::PreVote | MessageKind::Vote | MessageKind::VoteAnswer => Traffic::Votes,
-            MessageKind::BeginQuorumEpoch | MessageKind::BeginQuorumEpochAnswer => Traffic::Leading,
-            MessageKind::EndQuorumEpoch | MessageKind::EndQuorumEpochAnswer => Traffic::Ending,
-            MessageKind::FetchAnswer if self.entries > 0 => Traffic::Entries,
-            MessageKind::FetchSnapshot | MessageKind::FetchSnapshotAnswer => Traffic::Entries,
+            MessageKind::PreVote | MessageKind::Vote | MessageKind::VoteResponse => Traffic::Votes,
+            MessageKind::BeginQuorumEpoch | MessageKind::BeginQuorumEpochResponse => Traffic::QuorumControl,
+            MessageKind::EndQuorumEpoch | MessageKind::EndQuorumEpochResponse => Traffic::Resignation,
+            MessageKind::FetchResponse if self.entries > 0 => Traffic::Entries,
+            MessageKind::FetchSnapshot | MessageKind::FetchSnapshotResponse => Traffic::Entries,
             MessageKind::ChangeVoters(_)
-            | MessageKind::ChangeVotersAnswer(_)
+            | MessageKind::ChangeVotersResponse(_)
             | MessageKind::ApiVersions
-            | MessageKind::ApiVersionsAnswer => Traffic::Leading,
-            MessageKind::Fetch | MessageKind::FetchAnswer => Traffic::Quiet,
+            | MessageKind::ApiVersionsResponse => Traffic::QuorumControl,
+            MessageKind::Fetch | MessageKind::FetchResponse => Traffic::Heartbeats,
             MessageKind::Client => Traffic::Clients,
         }
     }
@@ -406,7 +406,7 @@ impl KRaftMessage {
                 out.i64(*last_offset);
                 out.bool(*pre_vote);
             }
-            Body::VoteResponse { answer: header, granted } => {
+            Body::VoteResponse { header, granted } => {
                 out.u8(1);
                 header.encode(out);
                 out.bool(*granted);
@@ -416,7 +416,7 @@ impl KRaftMessage {
                 out.u8(leader.0);
                 out.i64(i64::from(*epoch));
             }
-            Body::BeginQuorumEpochResponse { answer: header } => {
+            Body::BeginQuorumEpochResponse { header } => {
                 out.u8(3);
                 header.encode(out);
             }
@@ -429,7 +429,7 @@ impl KRaftMessage {
                     out.u8(id.0);
                 }
             }
-            Body::EndQuorumEpochResponse { answer: header } => {
+            Body::EndQuorumEpochResponse { header } => {
                 out.u8(5);
                 header.encode(out);
             }
@@ -441,7 +441,7 @@ impl KRaftMessage {
                 out.i64(*high_watermark);
                 out.i64(i64::from(*max_wait_ms));
             }
-            Body::FetchResponse { answer: header, high_watermark, outcome } => {
+            Body::FetchResponse { header, high_watermark, outcome } => {
                 out.u8(7);
                 header.encode(out);
                 out.i64(*high_watermark);
@@ -474,7 +474,7 @@ impl KRaftMessage {
                 out.u64(id.end_offset);
                 out.i64((*position).into());
             }
-            Body::FetchSnapshotResponse { answer: header, position, snapshot } => {
+            Body::FetchSnapshotResponse { header, position, snapshot } => {
                 out.u8(9);
                 header.encode(out);
                 out.i64((*position).into());
@@ -504,7 +504,7 @@ impl KRaftMessage {
                     }
                 }
             }
-            Body::ChangeResponse { kind, answer: header } => {
+            Body::ChangeResponse { kind, header } => {
                 out.u8(11);
                 out.u8(*kind as u8);
                 header.encode(out);
@@ -524,24 +524,24 @@ impl KRaftMessage {
         let summary =
             |kind, epoch, verdict| MessageSummary { kind, epoch: displayed_epoch(epoch), verdict, entries: 0 };
         match &self.body {
-            Body::VoteRequest { epoch, pre_vote: true, .. } => summary(MessageKind::PreVote, *epoch, Verdict::Asks),
-            Body::VoteRequest { epoch, .. } => summary(MessageKind::Vote, *epoch, Verdict::Asks),
-            Body::VoteResponse { answer: header, granted } => {
+            Body::VoteRequest { epoch, pre_vote: true, .. } => summary(MessageKind::PreVote, *epoch, Verdict::Request),
+            Body::VoteRequest { epoch, .. } => summary(MessageKind::Vote, *epoch, Verdict::Request),
+            Body::VoteResponse { header, granted } => {
                 let verdict = if *granted { Verdict::Granted } else { Verdict::Refused };
-                summary(MessageKind::VoteAnswer, header.epoch, verdict)
+                summary(MessageKind::VoteResponse, header.epoch, verdict)
             }
             Body::BeginQuorumEpochRequest { epoch, .. } => {
-                summary(MessageKind::BeginQuorumEpoch, *epoch, Verdict::Asks)
+                summary(MessageKind::BeginQuorumEpoch, *epoch, Verdict::Request)
             }
-            Body::BeginQuorumEpochResponse { answer: header } => {
-                summary(MessageKind::BeginQuorumEpochAnswer, header.epoch, header.verdict())
+            Body::BeginQuorumEpochResponse { header } => {
+                summary(MessageKind::BeginQuorumEpochResponse, header.epoch, header.verdict())
             }
-            Body::EndQuorumEpochRequest { epoch, .. } => summary(MessageKind::EndQuorumEpoch, *epoch, Verdict::Asks),
-            Body::EndQuorumEpochResponse { answer: header } => {
-                summary(MessageKind::EndQuorumEpochAnswer, header.epoch, header.verdict())
+            Body::EndQuorumEpochRequest { epoch, .. } => summary(MessageKind::EndQuorumEpoch, *epoch, Verdict::Request),
+            Body::EndQuorumEpochResponse { header } => {
+                summary(MessageKind::EndQuorumEpochResponse, header.epoch, header.verdict())
             }
-            Body::FetchRequest { epoch, .. } => summary(MessageKind::Fetch, *epoch, Verdict::Asks),
-            Body::FetchResponse { answer: header, outcome, .. } => {
+            Body::FetchRequest { epoch, .. } => summary(MessageKind::Fetch, *epoch, Verdict::Request),
+            Body::FetchResponse { header, outcome, .. } => {
                 let entries = match outcome {
                     FetchOutcome::Records(Some(records)) => u8::try_from(records.entries().len()).unwrap_or(u8::MAX),
                     FetchOutcome::Records(None) | FetchOutcome::Diverging(_) | FetchOutcome::Snapshot(_) => 0,
@@ -550,22 +550,22 @@ impl KRaftMessage {
                     FetchOutcome::Diverging(_) | FetchOutcome::Snapshot(_) => Verdict::Refused,
                     FetchOutcome::Records(_) => header.verdict(),
                 };
-                MessageSummary { entries, ..summary(MessageKind::FetchAnswer, header.epoch, verdict) }
+                MessageSummary { entries, ..summary(MessageKind::FetchResponse, header.epoch, verdict) }
             }
-            Body::FetchSnapshotRequest { epoch, .. } => summary(MessageKind::FetchSnapshot, *epoch, Verdict::Asks),
-            Body::FetchSnapshotResponse { answer: header, .. } => {
-                summary(MessageKind::FetchSnapshotAnswer, header.epoch, header.verdict())
+            Body::FetchSnapshotRequest { epoch, .. } => summary(MessageKind::FetchSnapshot, *epoch, Verdict::Request),
+            Body::FetchSnapshotResponse { header, .. } => {
+                summary(MessageKind::FetchSnapshotResponse, header.epoch, header.verdict())
             }
             Body::ChangeRequest(change) => {
                 let epoch = if let Change::Update { epoch, .. } = change { *epoch } else { 0 };
-                summary(MessageKind::ChangeVoters(change.kind()), epoch, Verdict::Asks)
+                summary(MessageKind::ChangeVoters(change.kind()), epoch, Verdict::Request)
             }
-            Body::ChangeResponse { kind, answer: header } => {
+            Body::ChangeResponse { kind, header } => {
                 let verdict = if header.error == ErrorCode::None { Verdict::Granted } else { Verdict::Refused };
-                summary(MessageKind::ChangeVotersAnswer(*kind), header.epoch, verdict)
+                summary(MessageKind::ChangeVotersResponse(*kind), header.epoch, verdict)
             }
-            Body::ApiVersionsRequest => summary(MessageKind::ApiVersions, 0, Verdict::Asks),
-            Body::ApiVersionsResponse { .. } => summary(MessageKind::ApiVersionsAnswer, 0, Verdict::Plain),
+            Body::ApiVersionsRequest => summary(MessageKind::ApiVersions, 0, Verdict::Request),
+            Body::ApiVersionsResponse { .. } => summary(MessageKind::ApiVersionsResponse, 0, Verdict::Acknowledged),
         }
     }
 }

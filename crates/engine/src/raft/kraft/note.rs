@@ -321,7 +321,7 @@ impl Note {
             Self::Granted { .. } | Self::VotedAgain { .. } => (NoteCategory::Vote, 7),
             Self::Refused { .. } => (NoteCategory::VoteRefused, 7),
             Self::SuccessorWait { .. } => (NoteCategory::Other, 7),
-            Self::Truncated { .. } => (NoteCategory::Cut, 7),
+            Self::Truncated { .. } => (NoteCategory::Truncation, 7),
             Self::FellBack { .. } => (NoteCategory::Other, 7),
             Self::VotersChanged { .. }
             | Self::ChangeRefused { .. }
@@ -336,7 +336,7 @@ impl Note {
             Self::HighWatermark { .. } => (NoteCategory::Commit, 6),
             Self::Drained { .. } => (NoteCategory::Log, 6),
             Self::ResignAsked { .. } | Self::ShutdownAsked { .. } => (NoteCategory::Other, 6),
-            Self::AppendTaken { .. } => (NoteCategory::Taken, 5),
+            Self::AppendTaken { .. } => (NoteCategory::WriteAccepted, 5),
             Self::Counted { .. } => (NoteCategory::Count, 5),
             Self::ToldDiverging { .. } => (NoteCategory::Refusal, 5),
             Self::LeaderChangeAppended { .. } => (NoteCategory::Other, 5),
@@ -356,6 +356,6 @@ impl Note {
             | Self::RequestTimedOut { .. }
             | Self::BackoffOver { .. } => (NoteCategory::Other, 1),
         };
-        NoteSummary { theme: category, weight: importance }
+        NoteSummary { category, weight: importance }
     }
 }

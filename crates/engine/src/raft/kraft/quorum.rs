@@ -35,14 +35,14 @@ impl KRaftReplica {
     pub(super) fn reject_other_cluster(&self, body: &Body) -> Option<Body> {
         let header = self.response_header(ErrorCode::InconsistentClusterId);
         match body {
-            Body::VoteRequest { .. } => Some(Body::VoteResponse { answer: header, granted: false }),
-            Body::BeginQuorumEpochRequest { .. } => Some(Body::BeginQuorumEpochResponse { answer: header }),
-            Body::EndQuorumEpochRequest { .. } => Some(Body::EndQuorumEpochResponse { answer: header }),
+            Body::VoteRequest { .. } => Some(Body::VoteResponse { header, granted: false }),
+            Body::BeginQuorumEpochRequest { .. } => Some(Body::BeginQuorumEpochResponse { header }),
+            Body::EndQuorumEpochRequest { .. } => Some(Body::EndQuorumEpochResponse { header }),
             Body::FetchRequest { .. } => Some(self.fetch_error(ErrorCode::InconsistentClusterId)),
             Body::FetchSnapshotRequest { position, .. } => {
-                Some(Body::FetchSnapshotResponse { answer: header, position: *position, snapshot: None })
+                Some(Body::FetchSnapshotResponse { header, position: *position, snapshot: None })
             }
-            Body::ChangeRequest(change) => Some(Body::ChangeResponse { kind: change.kind(), answer: header }),
+            Body::ChangeRequest(change) => Some(Body::ChangeResponse { kind: change.kind(), header }),
             Body::ApiVersionsRequest
             | Body::VoteResponse { .. }
             | Body::BeginQuorumEpochResponse { .. }
@@ -89,7 +89,7 @@ impl KRaftReplica {
             }
             Err(error) => error,
         };
-        Body::BeginQuorumEpochResponse { answer: self.acknowledge(error) }
+        Body::BeginQuorumEpochResponse { header: self.acknowledge(error) }
     }
 
     /// Handles a leader's resignation. A follower shortens its wait for an election: it replaces its fetch timeout with
@@ -119,7 +119,7 @@ impl KRaftReplica {
             }
             Err(error) => error,
         };
-        Body::EndQuorumEpochResponse { answer: self.acknowledge(error) }
+        Body::EndQuorumEpochResponse { header: self.acknowledge(error) }
     }
 
     /// Builds the header of a BeginQuorumEpoch or EndQuorumEpoch response, and records a success for display.
@@ -191,12 +191,12 @@ impl KRaftReplica {
             return;
         }
         let header = match &body {
-            Body::VoteResponse { answer: header, .. }
-            | Body::BeginQuorumEpochResponse { answer: header }
-            | Body::EndQuorumEpochResponse { answer: header }
-            | Body::FetchResponse { answer: header, .. }
-            | Body::FetchSnapshotResponse { answer: header, .. }
-            | Body::ChangeResponse { answer: header, .. } => *header,
+            Body::VoteResponse { header, .. }
+            | Body::BeginQuorumEpochResponse { header }
+            | Body::EndQuorumEpochResponse { header }
+            | Body::FetchResponse { header, .. }
+            | Body::FetchSnapshotResponse { header, .. }
+            | Body::ChangeResponse { header, .. } => *header,
             // This response has no header, so build one around its error code. The other fields are not read.
             Body::ApiVersionsResponse { error, .. } => self.response_header(*error),
             Body::VoteRequest { .. }
@@ -314,7 +314,7 @@ impl KRaftReplica {
         }
         // A correct replica sends no invalid request, so this error is fatal, as in Kafka.
         if header.error == ErrorCode::InvalidRequest {
-            cx.fail(Fault::RequestCalledInvalid);
+            cx.fail(Fault::InvalidRequest);
             return Some(true);
         }
         None

@@ -72,7 +72,7 @@ impl KRaftReplica {
             Some(before) => Note::VotedAgain { to: from, before, epoch: self.epoch },
             None => Note::Granted { to: from, epoch: self.epoch, pre_vote, theirs, ours: LogEnd { epoch, end } },
         });
-        Body::VoteResponse { answer: self.response_header(ErrorCode::None), granted: true }
+        Body::VoteResponse { header: self.response_header(ErrorCode::None), granted: true }
     }
 
     /// The reason to reject a Vote or PreVote request of the current epoch, or `None` to grant it. `directory` is the
@@ -168,7 +168,7 @@ impl KRaftReplica {
     ) -> Body {
         let (epoch, end) = self.log_position();
         cx.note(Note::Refused { to, epoch: self.epoch, pre_vote, why: refusal, theirs, ours: LogEnd { epoch, end } });
-        Body::VoteResponse { answer: self.response_header(error), granted: false }
+        Body::VoteResponse { header: self.response_header(error), granted: false }
     }
 
     /// Counts a Vote or PreVote response. Always returns true, which tells the caller that no retry backoff is needed.

@@ -118,7 +118,7 @@ impl ClientState {
 
     /// The node that the client presumes to be the leader, and to which it sends its next request.
     #[must_use]
-    pub const fn believes(&self) -> ReplicaId {
+    pub const fn assumed_leader(&self) -> ReplicaId {
         self.presumed_leader
     }
 
@@ -140,7 +140,7 @@ impl ClientState {
     }
 
     /// The armed timers: deadline in global microseconds, kind, and how many times each has been armed.
-    pub fn alarms(&self) -> impl Iterator<Item = (u64, ClientTimer, u32)> {
+    pub fn timers(&self) -> impl Iterator<Item = (u64, ClientTimer, u32)> {
         [
             (self.request_deadline_us, self.request_timer, self.request_timer_number),
             (self.next_write_us, ClientTimer::Next, self.periodic_timer_number),
@@ -160,7 +160,7 @@ impl ClientState {
 
     /// Whether the timer is armed, and has been armed exactly `number` times.
     pub(in crate::sim) fn has_timer(&self, timer: ClientTimer, number: u32) -> bool {
-        self.alarms().any(|(_, armed, armed_number)| (armed, armed_number) == (timer, number))
+        self.timers().any(|(_, armed, armed_number)| (armed, armed_number) == (timer, number))
     }
 
     /// Postpones an armed timer by `by_us`.
@@ -219,14 +219,14 @@ impl ClientState {
         self.last_request_number += 1;
         ClientRequest {
             number: self.last_request_number,
-            want: operation,
+            operation,
             key,
             value,
             result: None,
             attempts: 0,
             is_doubtful: false,
             outcome: Outcome::Waits,
-            taken: Vec::new(),
+            appended_at: Vec::new(),
         }
     }
 
@@ -241,7 +241,7 @@ impl ClientState {
         let Some(index) = self.requests.iter().position(|request| request.outcome == Outcome::Waits) else { return };
         // With `AddOnce`, an increment needs a session. If the client has none, a registration is inserted before the
         // increment and is sent first.
-        let is_increment = matches!(self.requests[index].want, ClientOperation::Add { .. });
+        let is_increment = matches!(self.requests[index].operation, ClientOperation::Add { .. });
         if is_increment && self.options.writes == Writes::AddOnce && self.session == 0 {
             let register = self.new_request(ClientOperation::Register, 0, 0);
             self.requests.insert(index, register);
@@ -256,14 +256,14 @@ impl ClientState {
         let Some(request) = self.requests.iter_mut().find(|request| request.outcome == Outcome::Asked) else {
             return;
         };
-        if matches!(request.want, ClientOperation::Add { .. }) {
-            request.want = ClientOperation::Add { session: self.session };
+        if matches!(request.operation, ClientOperation::Add { .. }) {
+            request.operation = ClientOperation::Add { session: self.session };
         }
-        let ClientRequest { number, want: operation, attempts: attempt, key, value, .. } = *request;
+        let ClientRequest { number, operation, attempts: attempt, key, value, .. } = *request;
         request.attempts += 1;
         self.arm_request_timer(now_us + u64::from(self.options.timeout_ms) * MICROS_PER_MILLI, ClientTimer::Timeout);
         effects.push(ClientEffect::Note(ClientNote::Asked { number, attempt, to }));
-        effects.push(ClientEffect::Send(to, RequestMessage { number, attempt, want: operation, key, value }));
+        effects.push(ClientEffect::Send(to, RequestMessage { number, attempt, operation, key, value }));
     }
 
     /// Handles an expired timer. `client` is this client's index, and `replicas` is the number of nodes.
@@ -344,17 +344,17 @@ impl ClientState {
             return;
         };
         let is_current = request.outcome == Outcome::Asked;
-        match reply.says {
+        match reply.status {
             ReplyStatus::Answered { offset, value } if is_current || request.outcome == Outcome::Unknown => {
                 request.outcome = Outcome::Acknowledged { offset };
                 request.result = value;
-                let operation = request.want;
+                let operation = request.operation;
                 if operation == ClientOperation::Register {
                     self.session = value.and_then(|id| u32::try_from(id).ok()).unwrap_or(0);
                 }
                 self.tally.acknowledged += 1;
                 self.presumed_leader = from;
-                effects.push(ClientEffect::Note(ClientNote::Heard { number, want: operation, value }));
+                effects.push(ClientEffect::Note(ClientNote::Heard { number, operation, value }));
                 if is_current {
                     self.send_next(now_us, effects);
                 } else {
@@ -385,7 +385,7 @@ impl ClientState {
             }
             // The latest attempt failed. Follow a redirect at once, and otherwise back off before the retry.
             status => {
-                request.is_doubtful |= status == ReplyStatus::NoLonger;
+                request.is_doubtful |= status == ReplyStatus::OutcomeUnknown;
                 let is_last_attempt = request.attempts >= self.options.attempts;
                 let leader = match status {
                     ReplyStatus::Declined { leader } => leader.filter(|leader| *leader != from && leader.0 < replicas),
@@ -395,7 +395,7 @@ impl ClientState {
                     (Some(leader), _) => leader,
                     // A node with a full buffer is the leader, so the client stays with it.
                     (None, ReplyStatus::Full) => from,
-                    (None, ReplyStatus::HandsOver { to }) => to,
+                    (None, ReplyStatus::Transferring { to }) => to,
                     (None, _) => ReplicaId((from.0 + 1) % replicas),
                 };
                 self.presumed_leader = to;
@@ -418,7 +418,7 @@ impl ClientState {
     /// Records where a node appended a request. This is for display only; the client never acts on it.
     pub(in crate::sim) fn record_append(&mut self, number: u32, appended_at: AppendedAt) {
         if let Some(request) = self.requests.iter_mut().find(|request| request.number == number) {
-            request.taken.push(appended_at);
+            request.appended_at.push(appended_at);
         }
     }
 
@@ -434,7 +434,7 @@ impl ClientState {
             out.u64(request.value);
             out.u8(request.attempts);
             out.bool(request.is_doubtful);
-            request.want.encode(out);
+            request.operation.encode(out);
             match request.outcome {
                 Outcome::Waits => out.u8(0),
                 Outcome::Asked => out.u8(1),

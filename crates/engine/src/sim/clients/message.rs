@@ -41,7 +41,7 @@ pub struct RequestMessage {
     /// The number of earlier attempts.
     pub attempt: u8,
     /// The requested operation.
-    pub want: ClientOperation,
+    pub operation: ClientOperation,
     pub key: u16,
     /// The new value for a `Set`, or the increment for an `Add`. Other operations ignore it.
     pub value: u64,
@@ -55,7 +55,7 @@ pub struct Reply {
     /// The attempt that this responds to, from 0.
     pub attempt: u8,
     /// The status of the request.
-    pub says: ReplyStatus,
+    pub status: ReplyStatus,
 }
 
 /// The status in a node's response.
@@ -71,12 +71,12 @@ pub enum ReplyStatus {
     /// Rejected, because the node's append buffer is full.
     Full,
     /// The node accepted the request and then lost leadership, so the outcome is unknown.
-    NoLonger,
+    OutcomeUnknown,
     /// An `Add`, `Read` or `Register` completed, when the node had applied the entries before `offset`. `value` is the
     /// key's value or, for a registration, the session id.
     Answered { offset: u64, value: Option<u64> },
     /// Rejected, because the node is transferring leadership to `to`.
-    HandsOver { to: ReplicaId },
+    Transferring { to: ReplicaId },
     /// The client's session has expired.
     Expired,
 }
@@ -87,7 +87,7 @@ pub enum NetworkMessage {
     /// Between replicas.
     Peer(AnyMessage),
     /// A request from a client.
-    Ask(RequestMessage),
+    Request(RequestMessage),
     /// A response to a client.
     Reply(Reply),
 }
@@ -98,7 +98,7 @@ impl RequestMessage {
         out.u8(self.attempt);
         out.u32(self.key.into());
         out.u64(self.value);
-        self.want.encode(out);
+        self.operation.encode(out);
     }
 }
 
@@ -106,7 +106,7 @@ impl Reply {
     pub(in crate::sim) fn encode(self, out: &mut Encoder) {
         out.u32(self.number);
         out.u8(self.attempt);
-        match self.says {
+        match self.status {
             ReplyStatus::Committed { offset } => {
                 out.u8(0);
                 out.u64(offset);
@@ -116,13 +116,13 @@ impl Reply {
                 out.u8(leader.map_or(u8::MAX, |id| id.0));
             }
             ReplyStatus::Full => out.u8(2),
-            ReplyStatus::NoLonger => out.u8(3),
+            ReplyStatus::OutcomeUnknown => out.u8(3),
             ReplyStatus::Answered { offset, value } => {
                 out.u8(4);
                 out.u64(offset);
                 out.option(value);
             }
-            ReplyStatus::HandsOver { to } => {
+            ReplyStatus::Transferring { to } => {
                 out.u8(5);
                 out.u8(to.0);
             }
@@ -138,9 +138,11 @@ impl NetworkMessage {
     pub fn summary(&self) -> MessageSummary<AnyKind> {
         match self {
             Self::Peer(message) => message.summary(),
-            Self::Ask(_) => MessageSummary { kind: AnyKind::CLIENT, epoch: 0, verdict: Verdict::Asks, entries: 1 },
+            Self::Request(_) => {
+                MessageSummary { kind: AnyKind::CLIENT, epoch: 0, verdict: Verdict::Request, entries: 1 }
+            }
             Self::Reply(reply) => {
-                let is_success = matches!(reply.says, ReplyStatus::Committed { .. } | ReplyStatus::Answered { .. });
+                let is_success = matches!(reply.status, ReplyStatus::Committed { .. } | ReplyStatus::Answered { .. });
                 let verdict = if is_success { Verdict::Granted } else { Verdict::Refused };
                 MessageSummary { kind: AnyKind::CLIENT, epoch: 0, verdict, entries: 0 }
             }
@@ -151,7 +153,7 @@ impl NetworkMessage {
     pub(in crate::sim) fn encode(&self, out: &mut Encoder) {
         match self {
             Self::Peer(message) => message.encode(out),
-            Self::Ask(request) => {
+            Self::Request(request) => {
                 out.u8(200);
                 request.encode(out);
             }

@@ -30,11 +30,11 @@ pub enum ClientNote {
     /// The leader responded that a request is committed.
     Committed { client: u8, number: u32, offset: u64 },
     /// A node responded that it lost leadership after accepting a request.
-    NoLonger { client: u8, number: u32 },
+    OutcomeUnknown { client: u8, number: u32 },
     /// The client learned that its `Set` is committed.
     Acknowledged { number: u32, offset: u64 },
-    /// The client received `value`, the result of its `Add`, `Read` or `Register`. `want` is that operation.
-    Heard { number: u32, want: ClientOperation, value: Option<u64> },
+    /// The client received `value`, the result of its `Add`, `Read` or `Register`.
+    Heard { number: u32, operation: ClientOperation, value: Option<u64> },
     /// The client learned that its session has expired.
     SessionEnded { number: u32 },
     /// The client learned that a `Set` is committed, after it had given up on that request.

@@ -37,7 +37,7 @@ pub struct ClientRequest {
     /// The client's sequence number for the request, from 1.
     pub number: u32,
     /// The requested operation.
-    pub want: ClientOperation,
+    pub operation: ClientOperation,
     pub key: u16,
     /// The new value for a `Set`, or the increment for an `Add`. Other operations ignore it.
     pub value: u64,
@@ -50,7 +50,7 @@ pub struct ClientRequest {
     pub outcome: Outcome,
     /// The log entries that nodes have created for a `Set`; retries can cause several. This is for display, and a real
     /// client would not know it.
-    pub taken: Vec<AppendedAt>,
+    pub appended_at: Vec<AppendedAt>,
 }
 
 impl ClientRequest {

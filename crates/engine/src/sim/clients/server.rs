@@ -126,7 +126,7 @@ impl PendingRequests {
             } else if is_still_leader {
                 return true;
             } else {
-                ReplyStatus::NoLonger
+                ReplyStatus::OutcomeUnknown
             };
             responses.push((request.attempt_id, reply_status));
             false

@@ -20,7 +20,7 @@ impl Sim {
     /// just handled the message. In the copy, the network faults and slow disks are removed first, so that every
     /// response appears among the copy's in-flight messages.
     #[must_use]
-    pub fn hearing(&self, from: ReplicaId, to: ReplicaId, message: AnyMessage) -> Self {
+    pub fn after_receiving(&self, from: ReplicaId, to: ReplicaId, message: AnyMessage) -> Self {
         let mut copy = self.clone();
         copy.stop_timing();
         copy.execute(Command::Heal);
@@ -126,15 +126,15 @@ impl Sim {
                 self.submit(replica, UserRequest::Resign { epoch });
                 replica
             }
-            Command::ChangeMembers { replica, how: change, who } => {
-                self.submit(replica, UserRequest::ChangeMembers { how: change, who });
+            Command::ChangeMembers { replica, change, nodes } => {
+                self.submit(replica, UserRequest::ChangeMembers { change, nodes });
                 replica
             }
             Command::Transfer { replica, to } => {
                 self.submit(replica, UserRequest::Transfer { to });
                 replica
             }
-            Command::Ask { replica, ask: request } => {
+            Command::Ask { replica, request } => {
                 self.submit_with_ticket(replica, request);
                 replica
             }
@@ -177,14 +177,14 @@ impl Sim {
                 }
                 to
             }
-            Command::RunNow { event: EventName::Client { client, alarm: timer, .. } } => {
+            Command::RunNow { event: EventName::Client { client, timer, .. } } => {
                 self.fire_client_timer(client, timer);
                 return None;
             }
             Command::PushBack { event, by_us } => {
                 let by_us = u64::from(by_us);
                 match event {
-                    EventName::Client { client, alarm: timer, .. } => {
+                    EventName::Client { client, timer, .. } => {
                         self.clients[usize::from(client)].postpone_timer(timer, by_us);
                     }
                     EventName::Timer { replica, timer, .. } => {

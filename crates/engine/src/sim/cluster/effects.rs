@@ -144,7 +144,7 @@ impl Sim {
         trace.extend(effects.notes.iter().map(|&note| TraceEvent {
             at_us,
             replica: id,
-            what: TraceEventKind::Note(note),
+            kind: TraceEventKind::Note(note),
         }));
         effects.notes.clear();
         effects.forgotten = None;

@@ -67,8 +67,8 @@ impl Sim {
         if let Some(client) = client_number(replica) {
             let state = self.clients.get(usize::from(client))?;
             let (at_us, timer) = state.first_timer();
-            let (.., number) = state.alarms().find(|&(_, armed, _)| armed == timer)?;
-            return Some(NextEvent { at_us, replica, name: EventName::Client { client, alarm: timer, number } });
+            let (.., number) = state.timers().find(|&(_, armed, _)| armed == timer)?;
+            return Some(NextEvent { at_us, replica, name: EventName::Client { client, timer, number } });
         }
         if self.is_timed()
             && let Some((at_us, task)) = self.work_event_before_tasks(replica)
@@ -102,10 +102,10 @@ impl Sim {
     pub fn pending(&self) -> Vec<NextEvent> {
         let mut events = Vec::new();
         for (client, state) in (0..).zip(&self.clients) {
-            events.extend(state.alarms().map(|(at_us, timer, number)| NextEvent {
+            events.extend(state.timers().map(|(at_us, timer, number)| NextEvent {
                 at_us,
                 replica: client_id(client),
-                name: EventName::Client { client, alarm: timer, number },
+                name: EventName::Client { client, timer, number },
             }));
         }
         for id in self.ids().filter(|&id| !self.is_paused(id)) {
@@ -156,7 +156,7 @@ impl Sim {
                 EventName::Delivery { from, number, is_copy, .. } => [2, from.0.into(), number.into(), is_copy.into()],
                 EventName::Task { replica, number } if self.is_work_event(replica, number) => [0; 4],
                 EventName::Task { number, .. } => [3, 0, 0, number.into()],
-                EventName::Client { alarm: timer, number, .. } => [1, timer as u64, 0, number.into()],
+                EventName::Client { timer, number, .. } => [1, timer as u64, 0, number.into()],
             };
             (event.at_us.max(earliest_us), event.replica, class, within_class)
         });

@@ -70,11 +70,11 @@ impl Sim {
         let Member::Up(driver) = &mut self.members[id.index()] else { return None };
         let message = driver.client_mut().handled_message.take()?;
         let is_arrival =
-            |event: &TraceEvent| matches!(event.what, TraceEventKind::Delivered { from, .. } if from == message.from);
+            |event: &TraceEvent| matches!(event.kind, TraceEventKind::Delivered { from, .. } if from == message.from);
         // A message that has arrived in this step is the last one in the queue.
         let has_waited = driver.client().has_queued_message() || !self.scratch.trace.iter().any(is_arrival);
         let follows_poll = message.earlier_notes + message.earlier_sends > 0;
-        let last_event = self.scratch.trace.iter().rfind(|event| !matches!(event.what, TraceEventKind::Disk(_)));
+        let last_event = self.scratch.trace.iter().rfind(|event| !matches!(event.kind, TraceEventKind::Disk(_)));
         let is_evident = task.kind != TaskKind::Poll || last_event.is_some_and(is_arrival);
         if is_evident && !has_waited && !follows_poll {
             return None;
@@ -95,7 +95,7 @@ impl Sim {
     #[cold]
     pub(super) fn trace_message(&mut self, message: MessageInTask) {
         let later_sends = std::mem::take(&mut self.scratch.later_sends);
-        let last_task_message = self.scratch.trace.iter_mut().rev().find_map(|event| match &mut event.what {
+        let last_task_message = self.scratch.trace.iter_mut().rev().find_map(|event| match &mut event.kind {
             TraceEventKind::Task { message, .. } => Some(message),
             _ => None,
         });

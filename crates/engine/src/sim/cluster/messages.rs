@@ -40,7 +40,7 @@ impl Sim {
                     self.receive(key.from, key.to, message);
                 }
             }
-            NetworkMessage::Ask(request) => self.on_client_request(key.from, key.to, request),
+            NetworkMessage::Request(request) => self.on_client_request(key.from, key.to, request),
             NetworkMessage::Reply(reply) => {
                 let (now_us, replicas) = (self.now_us(), self.replicas());
                 if let Some(client) = client_number(key.to) {
@@ -68,8 +68,8 @@ impl Sim {
         update(&mut self.clients[usize::from(client)], &mut effects);
         for effect in effects {
             match effect {
-                ClientEffect::Note(note) => self.trace(client_id(client), TraceEventKind::Call(note)),
-                ClientEffect::Send(to, request) => self.send(client_id(client), to, NetworkMessage::Ask(request)),
+                ClientEffect::Note(note) => self.trace(client_id(client), TraceEventKind::Client(note)),
+                ClientEffect::Send(to, request) => self.send(client_id(client), to, NetworkMessage::Request(request)),
             }
         }
     }
@@ -96,7 +96,7 @@ impl Sim {
         else {
             return;
         };
-        let RequestMessage { number, attempt, want: operation, key, value } = message;
+        let RequestMessage { number, attempt, operation, key, value } = message;
         let attempt_id = RequestAttempt { client, number, attempt };
         let increment = u8::try_from(value).unwrap_or(u8::MAX);
         let request = match operation {
@@ -119,7 +119,7 @@ impl Sim {
     /// ticket, or `None` if the node is down or its queue is full.
     pub(super) fn submit_with_ticket(&mut self, replica: ReplicaId, request: StateMachineRequest) -> Option<u32> {
         let ticket = self.pending_requests.next_ticket();
-        self.submit(replica, UserRequest::Ask { ticket, ask: request })?;
+        self.submit(replica, UserRequest::Ask { ticket, request })?;
         if let StateMachineRequest::Read { key } = request {
             self.record_read(ticket, replica, key);
             self.checker.on_read_submitted(ticket, replica);
@@ -139,12 +139,12 @@ impl Sim {
         let status = match response {
             ClientResponse::Done { offset, value } => ReplyStatus::Answered { offset, value },
             ClientResponse::NotLeader { leader } => ReplyStatus::Declined { leader },
-            ClientResponse::Transferring { to } => ReplyStatus::HandsOver { to },
-            ClientResponse::Unknown => ReplyStatus::NoLonger,
+            ClientResponse::Transferring { to } => ReplyStatus::Transferring { to },
+            ClientResponse::Unknown => ReplyStatus::OutcomeUnknown,
             ClientResponse::Expired => ReplyStatus::Expired,
         };
         let RequestAttempt { client, number, attempt } = attempt_id;
-        self.send(replica, client_id(client), NetworkMessage::Reply(Reply { number, attempt, says: status }));
+        self.send(replica, client_id(client), NetworkMessage::Reply(Reply { number, attempt, status }));
     }
 
     /// Handles the result of a task that tried to append a client's write: records the entry's offset, or sends the
@@ -164,7 +164,7 @@ impl Sim {
                 self.clients[usize::from(client)].record_append(number, appended_at);
                 self.trace(
                     replica,
-                    TraceEventKind::Call(ClientNote::Taken { client, number, offset: appended_at.offset }),
+                    TraceEventKind::Client(ClientNote::Taken { client, number, offset: appended_at.offset }),
                 );
             }
             Err(rejection) => self.reply_to_write(replica, attempt_id, rejection),
@@ -179,10 +179,10 @@ impl Sim {
             ReplyStatus::Declined { leader } => ClientNote::Declined { client, number, leader },
             ReplyStatus::Full => ClientNote::Full { client, number },
             // Only `NoLonger` remains. The other statuses belong to requests that the replica answers itself.
-            _ => ClientNote::NoLonger { client, number },
+            _ => ClientNote::OutcomeUnknown { client, number },
         };
-        self.trace(replica, TraceEventKind::Call(note));
-        self.send(replica, client_id(client), NetworkMessage::Reply(Reply { number, attempt, says: status }));
+        self.trace(replica, TraceEventKind::Client(note));
+        self.send(replica, client_id(client), NetworkMessage::Reply(Reply { number, attempt, status }));
     }
 
     /// Responds to a node's pending writes that can now be answered. A write is reported as committed once the node has
@@ -215,7 +215,7 @@ impl Sim {
         let sent = self.network.send(from, to, message, now_us);
         self.trace(
             from,
-            TraceEventKind::Sent { to, number: sent.number, at_us: sent.at_us, fate: sent.outcome, summary },
+            TraceEventKind::Sent { to, number: sent.number, at_us: sent.at_us, outcome: sent.outcome, summary },
         );
     }
 

@@ -49,8 +49,8 @@ impl Sim {
             | Command::Upgrade { replica }
             | Command::Shutdown { replica, .. }
             | Command::Pause { replica } => running_raft_client(replica).map(|_| ()),
-            Command::ChangeMembers { replica, who, .. } => {
-                who.iter().try_for_each(exists)?;
+            Command::ChangeMembers { replica, nodes, .. } => {
+                nodes.iter().try_for_each(exists)?;
                 running_raft_client(replica).map(|_| ())
             }
             Command::Transfer { replica, to } => {
@@ -109,8 +109,8 @@ impl Sim {
                 if is_full { Err(CommandError::ClientIsFull(client + 1)) } else { Ok(()) }
             }
             Command::SetRate { client, .. } => self.client_exists(client),
-            Command::RunNow { event: EventName::Client { client, alarm: timer, number } }
-            | Command::PushBack { event: EventName::Client { client, alarm: timer, number }, .. } => {
+            Command::RunNow { event: EventName::Client { client, timer, number } }
+            | Command::PushBack { event: EventName::Client { client, timer, number }, .. } => {
                 self.client_exists(client)?;
                 let is_armed = self.clients[usize::from(client)].has_timer(timer, number);
                 if is_armed { Ok(()) } else { Err(CommandError::NoSuchEvent) }

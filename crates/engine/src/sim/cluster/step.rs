@@ -125,7 +125,7 @@ impl Sim {
     /// Adds an entry to the trace, the list of what has happened in the current step.
     #[inline(always)]
     pub(super) fn trace(&mut self, replica: ReplicaId, kind: TraceEventKind) {
-        self.scratch.trace.push(TraceEvent { at_us: self.time.now_us(), replica, what: kind });
+        self.scratch.trace.push(TraceEvent { at_us: self.time.now_us(), replica, kind });
     }
 
     /// Adds a note about a node's disk or slow work to the trace.

@@ -25,7 +25,7 @@ impl StoppedExecutor {
         let mut dropped = client.queue();
         // A graceful shutdown has already emptied the queue. In `SeparateEvents` mode each armed timer had a task of
         // its own, so those tasks can be reconstructed from the timers, though without their numbers.
-        if client.ended().is_some() && client.settings().form == ExecutorMode::SeparateEvents {
+        if client.ended().is_some() && client.settings().mode == ExecutorMode::SeparateEvents {
             let timers = client
                 .waking()
                 .map(|(timer, state)| (client.clock().global_us(state.at_us), 0, TaskKind::Timer(timer)));

@@ -41,7 +41,7 @@ impl Sim {
         let has_capacity = client.executor().pending() + client.inbox_len() < QUEUE_MAX as usize;
         // In `OnePoll` mode a message waits in an inbox instead of being a task, so the task queue does not show that
         // the message waited. `has_backlog` records the wait instead, for `must_end_step`.
-        let enters_inbox = has_capacity && from.is_some() && client.settings().form == ExecutorMode::OnePoll;
+        let enters_inbox = has_capacity && from.is_some() && client.settings().mode == ExecutorMode::OnePoll;
         self.workloads[id.index()].has_backlog |= enters_inbox;
         let queued = DiskNote::TaskQueued { work: work.kind, from };
         self.note(id, if has_capacity { queued } else { DiskNote::QueueFull { limit: QUEUE_MAX } });
@@ -79,7 +79,7 @@ impl Sim {
                     message: NetworkMessage::Peer(partial),
                 });
             }
-            NetworkMessage::Peer(_) | NetworkMessage::Ask(_) | NetworkMessage::Reply(_) => {}
+            NetworkMessage::Peer(_) | NetworkMessage::Request(_) | NetworkMessage::Reply(_) => {}
         }
         let Some(withheld) = self.try_send_withheld(from, withheld) else { return };
         // The trace will lack this message. A task's reaction to a message is at the end of its outgoing messages.
@@ -91,7 +91,7 @@ impl Sim {
         }
         self.workloads[from.index()].withheld.push(withheld);
         // Consecutive withheld messages share one note in the trace.
-        let mut kinds = self.scratch.trace.iter_mut().map(|event| &mut event.what);
+        let mut kinds = self.scratch.trace.iter_mut().map(|event| &mut event.kind);
         match kinds.rfind(|kind| matches!(kind, TraceEventKind::Disk(_))) {
             Some(TraceEventKind::Disk(DiskNote::MessagesWithheld { messages })) => *messages += 1,
             _ => self.note(from, DiskNote::MessagesWithheld { messages: 1 }),

@@ -378,7 +378,7 @@ impl History {
         self.furthest_us = self.sim.now_us();
         self.marks.retain(|mark| mark.step <= last_kept_step);
         self.marked_step = self.marked_step.min(last_kept_step);
-        let last = self.marks.iter().rev().find_map(|mark| match mark.what {
+        let last = self.marks.iter().rev().find_map(|mark| match mark.kind {
             MarkKind::Committed { end } => Some(end),
             _ => None,
         });
@@ -514,7 +514,7 @@ impl History {
         }
         self.marked_step = step;
         // Most steps get no mark, so a cheap test avoids building the list for them.
-        let is_routine = |event: &TraceEvent| match &event.what {
+        let is_routine = |event: &TraceEvent| match &event.kind {
             TraceEventKind::Note(note) => {
                 note.role_change().is_none() && note.commit().is_none_or(|end| end <= self.committed_end)
             }
@@ -531,7 +531,7 @@ impl History {
     fn add_marks(&mut self, step: u64) {
         let marks = self.marks_of(step);
         for mark in &marks {
-            if let MarkKind::Committed { end } = mark.what {
+            if let MarkKind::Committed { end } = mark.kind {
                 self.committed_end = end;
             }
         }
@@ -542,7 +542,7 @@ impl History {
             step,
             at_us,
             replica: violation.replica,
-            what: MarkKind::Broken,
+            kind: MarkKind::Violation,
         }));
     }
 
@@ -558,7 +558,7 @@ impl History {
         let mut marks = Vec::new();
         let mut disk_fault = None;
         for event in self.sim.last_step() {
-            let (replica, kind) = match event.what {
+            let (replica, kind) = match event.kind {
                 TraceEventKind::Note(note) => match (note.role_change(), note.commit()) {
                     (Some(change), _) => (event.replica, MarkKind::Became { role: change.to, epoch: change.epoch }),
                     (None, Some(end)) if end > committed => {
@@ -572,13 +572,13 @@ impl History {
                 // A change to a disk is marked after its effects. Challenges count the commits since the last fault, so
                 // the grades of stored results depend on this order.
                 TraceEventKind::Command(command) if command.is_fault() && command.concerns_disk() => {
-                    disk_fault = Some(Mark { step, at_us: event.at_us, replica: event.replica, what: MarkKind::Fault });
+                    disk_fault = Some(Mark { step, at_us: event.at_us, replica: event.replica, kind: MarkKind::Fault });
                     continue;
                 }
                 TraceEventKind::Command(command) if command.is_fault() => (event.replica, MarkKind::Fault),
                 _ => continue,
             };
-            marks.push(Mark { step, at_us: event.at_us, replica, what: kind });
+            marks.push(Mark { step, at_us: event.at_us, replica, kind });
         }
         marks.extend(disk_fault);
         marks

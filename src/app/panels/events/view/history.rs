@@ -23,14 +23,14 @@ pub struct EventLine {
 
 impl EventFilter {
     fn accepts(&self, explanation: &Explanation, trace: &[TraceEvent]) -> bool {
-        let event_kinds = || trace.iter().map(|event| event.what);
+        let event_kinds = || trace.iter().map(|event| event.kind);
         let has_note = |categories: &[NoteCategory]| {
             event_kinds()
-                .any(|kind| matches!(kind, TraceEventKind::Note(note) if categories.contains(&note.summary().theme)))
+                .any(|kind| matches!(kind, TraceEventKind::Note(note) if categories.contains(&note.summary().category)))
         };
         let is_vote_response = |trigger: &Trigger| {
             matches!(trigger, Trigger::Delivery { summary, .. }
-                if summary.traffic() == Traffic::Votes && summary.verdict != Verdict::Asks)
+                if summary.traffic() == Traffic::Votes && summary.verdict != Verdict::Request)
         };
         // `self.kind` is the selected option of the filter: 0 all events, 1 role changes, 2 votes, 3 rejections, 4
         // commits, 5 logs, 6 faults and commands, 7 clients.
@@ -42,12 +42,12 @@ impl EventFilter {
             }
             3 => has_note(&[NoteCategory::VoteRefused, NoteCategory::Refusal]),
             4 => has_note(&[NoteCategory::Commit]),
-            5 => has_note(&[NoteCategory::Log, NoteCategory::Cut, NoteCategory::Taken]),
+            5 => has_note(&[NoteCategory::Log, NoteCategory::Truncation, NoteCategory::WriteAccepted]),
             6 => {
                 matches!(explanation.trigger, Trigger::Command(_))
                     || event_kinds().any(|kind| matches!(kind, TraceEventKind::Failed(..) | TraceEventKind::Ended(_)))
             }
-            7 => event_kinds().any(|kind| matches!(kind, TraceEventKind::Call(_))),
+            7 => event_kinds().any(|kind| matches!(kind, TraceEventKind::Client(_))),
             _ => true,
         };
         matches_kind && self.replica.is_none_or(|id| trace.iter().any(|event| event.replica == id))

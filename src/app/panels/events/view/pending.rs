@@ -54,7 +54,7 @@ pub fn event_text(session: &Session, sim: &Sim, name: &EventName, summary: Optio
         EventName::Timer { replica, timer, .. }
             if sim
                 .raft_client(replica)
-                .is_some_and(|raft_client| raft_client.settings().form == ExecutorMode::OnePoll) =>
+                .is_some_and(|raft_client| raft_client.settings().mode == ExecutorMode::OnePoll) =>
         {
             language().pending_task(replica, language().poll_finds(&[timer], 0))
         }

@@ -35,7 +35,7 @@ impl NodeChange<'_> {
     fn sent_verdicts(&self) -> impl Iterator<Item = Verdict> {
         let events = self.after.last_step().iter();
         events.filter_map(|event| {
-            if let TraceEventKind::Sent { summary, .. } = event.what { Some(summary.verdict) } else { None }
+            if let TraceEventKind::Sent { summary, .. } = event.kind { Some(summary.verdict) } else { None }
         })
     }
 
@@ -87,7 +87,8 @@ impl NodeChange<'_> {
 
     /// Describes how a candidate counts a response, if that does not change its role.
     fn vote_receipt(&self) -> Option<Sentence> {
-        let note = self.notes().rfind(|note| note.summary().theme == NoteCategory::Count && note.vote().is_some())?;
+        let note =
+            self.notes().rfind(|note| note.summary().category == NoteCategory::Count && note.vote().is_some())?;
         let (vote_count, votes_needed) = self.tally().filter(|_| self.new_status.role == self.old_status.role)?;
         Some(match note.vote()? {
             (_voter, is_granted) if !is_granted => tr!("preview-count-rejection"),
@@ -108,7 +109,7 @@ impl NodeChange<'_> {
             Some(RoleKind::Candidate) => {
                 tr!("preview-candidate", term = phrases.term(new_status.epoch))
             }
-            _ if self.notes().any(|note| note.summary().theme == NoteCategory::Cut) => {
+            _ if self.notes().any(|note| note.summary().category == NoteCategory::Truncation) => {
                 tr!(for phrases, "preview-truncates", entries_word = phrases.terminology().entries)
             }
             // Only a changed rule lets a node delete entries that do not conflict.

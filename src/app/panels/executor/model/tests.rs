@@ -16,7 +16,7 @@ use std::cell::Cell;
 
 fn cluster(family: Family, mode: ExecutorMode, seed: u8) -> Session {
     let mut run = Run::new(ProtocolSettings::of(family), 3 + seed % 3, seed.into());
-    run.client.form = mode;
+    run.client.mode = mode;
     Session::from_run(run).unwrap()
 }
 
@@ -77,7 +77,7 @@ fn the_listed_tasks_run_in_the_listed_order_and_cancelled_ones_never_do() {
         for _ in 0..60 {
             sim.step();
             for event in sim.last_step().iter().filter(|event| event.replica == node) {
-                let TraceEventKind::Task { number, .. } = event.what else { continue };
+                let TraceEventKind::Task { number, .. } = event.kind else { continue };
                 assert!(cancelled.iter().all(|row| row.number != number), "{context}");
                 if waiting.iter().any(|row| row.number == number) {
                     let row = remaining_rows.find(|row| row.number == number).expect(context);
@@ -148,7 +148,7 @@ fn replicate(session: &mut Session) -> ReplicaId {
     loop {
         assert!(session.step());
         let event = session.last_step()[0];
-        if matches!(event.what, TraceEventKind::Delivered { summary, .. } if summary.kind.rpc() == Some("AppendEntries"))
+        if matches!(event.kind, TraceEventKind::Delivered { summary, .. } if summary.kind.rpc() == Some("AppendEntries"))
         {
             return event.replica;
         }

@@ -67,7 +67,7 @@ pub struct NodeHistory<'a> {
 
 const fn starts_other_work(event: &TraceEvent) -> bool {
     use TraceEventKind::{Command, Delivered, Fired, Task};
-    matches!(event.what, Task { .. } | Command(_) | Delivered { .. } | Fired { .. })
+    matches!(event.kind, Task { .. } | Command(_) | Delivered { .. } | Fired { .. })
 }
 
 impl<'a> NodeHistory<'a> {
@@ -75,7 +75,7 @@ impl<'a> NodeHistory<'a> {
         let mut history = Self::default();
         for (index, event) in events.iter().enumerate() {
             let at_us = event.at_us;
-            match event.what {
+            match event.kind {
                 // A restarted node has a new executor.
                 TraceEventKind::Command(Command::Restart { replica, .. }) if replica == node => {
                     history = Self::default();
@@ -93,7 +93,7 @@ impl<'a> NodeHistory<'a> {
                     let effects = events[index + 1..].split(is_unrelated).next().unwrap_or_default();
                     let preceding_event = events[..index]
                         .iter()
-                        .rfind(|earlier| !matches!(earlier.what, TraceEventKind::Disk(_)))
+                        .rfind(|earlier| !matches!(earlier.kind, TraceEventKind::Disk(_)))
                         .copied();
                     history.tasks.push(PastTask { node, number, kind, at_us, message, preceding_event, effects });
                 }

@@ -109,11 +109,11 @@ impl ListReader<'_> {
         let task = Task { number, name: task_name(self.session, kind, preceding_event.as_slice()), due_us: at_us };
         let row = Row { time: language().time(at_us), ..self.row(&task, kind, TaskState::Ran, message) };
         let summary = describe_task(self.session, self.namer, past_task);
-        if effects.iter().any(|event| matches!(event.what, TraceEventKind::Failed(..))) {
+        if effects.iter().any(|event| matches!(event.kind, TraceEventKind::Failed(..))) {
             return Row { state: TaskState::Failed, summary: label!("executor-failed", summary = summary), ..row };
         }
         let has_effect =
-            effects.iter().any(|event| matches!(event.what, TraceEventKind::Note(_) | TraceEventKind::Sent { .. }));
+            effects.iter().any(|event| matches!(event.kind, TraceEventKind::Note(_) | TraceEventKind::Sent { .. }));
         Row { summary, is_idle: kind == TaskKind::PollState && !has_effect, ..row }
     }
 
@@ -134,7 +134,7 @@ impl ListReader<'_> {
     fn cancelled_rows(&self) -> Vec<Row> {
         let NodeExecutor { queues, kinds, is_stopped, .. } = self.executor;
         let mut events = self.snapshot.trace.iter();
-        let is_by_user = events.any(|event| matches!(event.what, TraceEventKind::Command(Command::Cancel { .. })));
+        let is_by_user = events.any(|event| matches!(event.kind, TraceEventKind::Command(Command::Cancel { .. })));
         let rows = queues.cancelled.iter().map(|task| Row {
             time: label!(if *is_stopped { "executor-dropped" } else { "executor-cancelled" }),
             summary: match kinds[&task.number] {

@@ -39,7 +39,7 @@ fn mirror_step(sim: &mut Sim, step: &[TraceEvent], task_limit: u32, trace: &mut 
     let is_delivery = |next_event: &NextEvent| matches!(next_event.name, EventName::Delivery { .. });
     // The mirror must run every event that is not later than `cause`. Simultaneous events are ordered by node, and at
     // one node, timers and tasks precede deliveries. A command precedes them all.
-    let is_due = |next_event: &NextEvent| match cause.what {
+    let is_due = |next_event: &NextEvent| match cause.kind {
         _ if next_event.at_us != cause.at_us => next_event.at_us < cause.at_us,
         TraceEventKind::Command(_) => false,
         TraceEventKind::Delivered { .. } => next_event.replica <= cause.replica,
@@ -47,7 +47,7 @@ fn mirror_step(sim: &mut Sim, step: &[TraceEvent], task_limit: u32, trace: &mut 
     };
     while let Some(next_event) = sim.next_event().filter(is_due) {
         let is_counterpart = (next_event.at_us, next_event.replica) == (cause.at_us, cause.replica)
-            && is_delivery(&next_event) == matches!(cause.what, TraceEventKind::Delivered { .. });
+            && is_delivery(&next_event) == matches!(cause.kind, TraceEventKind::Delivered { .. });
         if is_counterpart && task_limit > 0 {
             let step = sim.steps();
             // `tasks_into` counts the tasks that have run in the unfinished event.
@@ -60,7 +60,7 @@ fn mirror_step(sim: &mut Sim, step: &[TraceEvent], task_limit: u32, trace: &mut 
             break;
         }
     }
-    if let TraceEventKind::Command(command) = cause.what
+    if let TraceEventKind::Command(command) = cause.kind
         && let Some(command) = mirrored_command(sim, command)
         && sim.perform(Placed::manual(sim.steps(), cause.at_us, command)).is_ok()
     {
@@ -86,7 +86,7 @@ impl Mirror {
     pub fn new(session: &Session) -> Self {
         let mut settings = session.sim().settings().clone();
         settings.replicas = session.base().replicas;
-        settings.client.form = match settings.client.form {
+        settings.client.mode = match settings.client.mode {
             ExecutorMode::SeparateEvents => ExecutorMode::OnePoll,
             ExecutorMode::OnePoll => ExecutorMode::SeparateEvents,
         };

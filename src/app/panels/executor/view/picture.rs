@@ -88,7 +88,7 @@ fn passing_task(session: &Session, node: ReplicaId, list: &TaskList) -> Option<R
     if session.before().is_some_and(|sim| sim.tasks_into() > 0) {
         return None;
     }
-    let number = session.last_step().iter().find_map(|event| match event.what {
+    let number = session.last_step().iter().find_map(|event| match event.kind {
         TraceEventKind::Task { number, kind: TaskKind::Message(_), queued_for_us: 0, .. } if event.replica == node => {
             Some(number)
         }

@@ -80,7 +80,7 @@ pub(super) fn task_name(session: &Session, kind: TaskKind, trace: &[TraceEvent])
         TaskKind::PollState => "poll-state".into(),
         TaskKind::PollListeners => "poll-listeners".into(),
         TaskKind::Message(from) | TaskKind::Arrival(from) => tr!("task-message", from = language().short_name(from)),
-        TaskKind::Request => match trace.first().map(|event| event.what) {
+        TaskKind::Request => match trace.first().map(|event| event.kind) {
             Some(TraceEventKind::Command(Command::Shutdown { .. })) => tr!("task-shutdown"),
             Some(TraceEventKind::Command(Command::Resign { .. })) => tr!("task-resign"),
             Some(TraceEventKind::Command(Command::Append { .. })) => tr!("task-append"),
@@ -97,7 +97,7 @@ impl QueueReader<'_> {
     }
 
     fn tasks_run(&self, id: ReplicaId) -> Vec<Task> {
-        let task = |event: &TraceEvent| match event.what {
+        let task = |event: &TraceEvent| match event.kind {
             TraceEventKind::Task { number, kind, .. } if event.replica == id => {
                 Some(self.task((event.at_us, number, kind)))
             }
@@ -175,7 +175,7 @@ impl ExecutorSnapshot {
         let now_us = session.playhead_us().max(sim.now_us());
         let reader = QueueReader { session, sim, sim_before, trace, now_us };
         let nodes = sim.ids().map(|id| reader.node(id)).collect();
-        Self { mode: sim.settings().client.form, now_us, nodes, trace: trace.to_vec(), history: Vec::new() }
+        Self { mode: sim.settings().client.mode, now_us, nodes, trace: trace.to_vec(), history: Vec::new() }
     }
 }
 

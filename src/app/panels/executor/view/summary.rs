@@ -24,7 +24,7 @@ pub fn time_between(start_us: u64, end_us: u64) -> String {
 pub fn message_name(namer: &MessageNamer, id: MessageId, summary: &MessageSummary<AnyKind>) -> String {
     let rpc = namer.name_summary(id, summary).name;
     match (summary.kind.rpc(), summary.verdict) {
-        (Some(_), Verdict::Asks) => label!("executor-request", rpc = rpc),
+        (Some(_), Verdict::Request) => label!("executor-request", rpc = rpc),
         (Some(_), _) => label!("executor-response", rpc = rpc),
         (None, _) => rpc,
     }
@@ -50,18 +50,18 @@ fn describe_note(session: &Session, task: &PastTask<'_>, note: AnyNote) -> Optio
     if let Some(sentence) = phrases.summarise_note(note) {
         return Some(wording::plain(session, &sentence));
     }
-    Some(label!(match note.summary().theme {
+    Some(label!(match note.summary().category {
         NoteCategory::Count if matches!(note.vote(), Some((_, false))) => "executor-did-count-rejection",
         NoteCategory::Vote if note.is_pre_vote() => "executor-did-pre-vote",
         NoteCategory::Vote => "executor-did-vote",
         NoteCategory::VoteRefused => "executor-did-refuse",
-        NoteCategory::Cut => "executor-did-truncate",
+        NoteCategory::Truncation => "executor-did-truncate",
         _ => return None,
     }))
 }
 
 fn describe_sends(session: &Session, namer: &MessageNamer, task: &PastTask<'_>) -> Option<String> {
-    let mut sends = task.effects.iter().filter_map(|event| match event.what {
+    let mut sends = task.effects.iter().filter_map(|event| match event.kind {
         TraceEventKind::Sent { to, number, summary, .. } => {
             Some((to, namer.name_summary((event.replica, to, number), &summary).name, summary.verdict))
         }
@@ -69,9 +69,9 @@ fn describe_sends(session: &Session, namer: &MessageNamer, task: &PastTask<'_>) 
     });
     let count = sends.clone().count();
     let (to, rpc, verdict) = sends.clone().next()?;
-    let is_one_rpc = sends.all(|(_, name, verdict)| name == rpc && verdict == Verdict::Asks);
+    let is_one_rpc = sends.all(|(_, name, verdict)| name == rpc && verdict == Verdict::Request);
     let label_id = match (count, verdict) {
-        (1, Verdict::Asks) => "executor-did-send",
+        (1, Verdict::Request) => "executor-did-send",
         (1, Verdict::Refused) => "executor-did-reject",
         (1, _) => "executor-did-respond",
         _ if is_one_rpc => "executor-did-broadcast",
@@ -86,7 +86,7 @@ pub fn describe_task(session: &Session, namer: &MessageNamer, task: &PastTask<'_
     notes.sort_by_key(|note| (note.ballot().is_some(), note.summary().weight));
     let decision = notes.into_iter().rev().find_map(|note| describe_note(session, task, note));
     let follows_delivery =
-        task.preceding_event.is_some_and(|event| matches!(event.what, TraceEventKind::Delivered { .. }));
+        task.preceding_event.is_some_and(|event| matches!(event.kind, TraceEventKind::Delivered { .. }));
     match (decision, describe_sends(session, namer, task)) {
         (Some(decision), Some(sends)) => label!("executor-did-both", first = decision, second = sends),
         (Some(text), None) | (None, Some(text)) => text,

@@ -81,9 +81,10 @@ fn next_message_offer(sim: &Sim, event: &EventView) -> Option<Offer> {
     let is_response = |flight_name @ (_, to, ..): FlightName| {
         event.reaction.as_ref().is_some_and(|reaction| reaction.sent_messages.contains(&flight_name))
             && Some(to) == sender
-            && summary_of(flight_name).is_some_and(|message| message.verdict != Verdict::Asks)
+            && summary_of(flight_name).is_some_and(|message| message.verdict != Verdict::Request)
     };
-    let is_heartbeat = |flight_name| summary_of(flight_name).is_some_and(|message| message.traffic() == Traffic::Quiet);
+    let is_heartbeat =
+        |flight_name| summary_of(flight_name).is_some_and(|message| message.traffic() == Traffic::Heartbeats);
     let is_obsolete = |flight_name @ (from, to, ..): FlightName| {
         let [sender, receiver] = [from, to].map(|id| sim.ids().find(|&node| node == id).and_then(|id| sim.status(id)));
         summary_of(flight_name).is_some_and(|message| {

@@ -231,9 +231,9 @@ fn log_actions(session: &Session, id: ReplicaId) -> Vec<Button> {
 
 /// The last response in which a node granted or rejected a vote.
 fn last_vote(session: &Session, id: ReplicaId) -> Option<FlightName> {
-    let responses = session.sent().filter_map(|event| match event.what {
+    let responses = session.sent().filter_map(|event| match event.kind {
         TraceEventKind::Sent { to, number, summary, .. }
-            if event.replica == id && summary.traffic() == Traffic::Votes && summary.verdict != Verdict::Asks =>
+            if event.replica == id && summary.traffic() == Traffic::Votes && summary.verdict != Verdict::Request =>
         {
             Some((id, to, number, false))
         }
@@ -299,8 +299,8 @@ fn message_details(session: &Session, name: FlightName) -> Option<Details> {
     if in_flight_description.is_some() {
         numeric_fields = vec![Purpose::Delay(name)];
         numeric_fields.extend(duplicate(session.sim(), name).map(|_| Purpose::Duplicate(from, to, number)));
-        // A message that is held, or waits for a paused receiver (`door_us`), has no arrival time to swap.
-        let has_arrival_time = |flight: &Flight| flight.held.is_none() && flight.door_us.is_none();
+        // A message that is held, or waits for a paused receiver, has no arrival time to swap.
+        let has_arrival_time = |flight: &Flight| flight.held.is_none() && flight.paused_arrival_us.is_none();
         let is_swappable = find_flight(session.sim(), name).is_some_and(has_arrival_time);
         let namer = MessageNamer::in_flight(session);
         buttons.extend(session.sim().flights().filter_map(|(key, flight)| {
@@ -372,17 +372,17 @@ fn client_details(session: &Session, client_number: u8) -> Option<Details> {
     let client_state = sim.clients().get(usize::from(client_number));
     let request = |request: &crate::sim::ClientRequest| {
         // What became of each log entry that was appended for the request. The client may believe otherwise.
-        let actual_outcomes = request.taken.iter().map(|&appended_at| {
+        let actual_outcomes = request.appended_at.iter().map(|&appended_at| {
             phrases.request_result(fate(sim, client_number, request.number, appended_at), appended_at.offset)
         });
         let actual_outcomes: Vec<String> = actual_outcomes.collect();
         vec![
-            request_name(request.want, request.key, request.value),
-            match (request.want, request.outcome) {
+            request_name(request.operation, request.key, request.value),
+            match (request.operation, request.outcome) {
                 (ClientOperation::Read, Outcome::Acknowledged { .. }) => read_result(request.key, request.result),
                 _ => phrases.request_outcome(request.outcome),
             },
-            if actual_outcomes.is_empty() && request.want == ClientOperation::Set {
+            if actual_outcomes.is_empty() && request.operation == ClientOperation::Set {
                 label!("details-not-accepted")
             } else {
                 actual_outcomes.join(", ")

@@ -38,14 +38,14 @@ const CONSEQUENCES_MAX: usize = 300;
 
 /// The message whose delivery caused a step, if there is one.
 fn delivered_message(trace: &[TraceEvent]) -> Option<MessageId> {
-    trace.iter().find_map(|event| match event.what {
+    trace.iter().find_map(|event| match event.kind {
         TraceEventKind::Delivered { from, number, .. } => Some((from, event.replica, number)),
         _ => None,
     })
 }
 
 fn sent_messages(trace: &[TraceEvent]) -> impl Iterator<Item = MessageId> {
-    trace.iter().filter_map(|event| match event.what {
+    trace.iter().filter_map(|event| match event.kind {
         TraceEventKind::Sent { to, number, .. } => Some((event.replica, to, number)),
         _ => None,
     })

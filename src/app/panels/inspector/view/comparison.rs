@@ -281,7 +281,7 @@ impl Arrival<'_> {
                 row(Topic::LastEntry, name, self.message_entry_text(end_offset), receiver_value)
             }
             ("prevLogIndex" | "fetchOffset", _) => consistency_row("inspector-previous-entry"),
-            ("lastIncludedIndex", _) if self.summary.verdict == Verdict::Asks => {
+            ("lastIncludedIndex", _) if self.summary.verdict == Verdict::Request => {
                 consistency_row("inspector-snapshot-entry")
             }
             ("divergingEpoch", Value::EpochEnd(leader_end)) => {
@@ -305,7 +305,7 @@ impl Arrival<'_> {
                     status.map(|status| language().offset(status.committed)),
                 )
             }
-            ("voteGranted", &Value::Yes(is_granted)) => {
+            ("voteGranted", &Value::Bool(is_granted)) => {
                 let message_value = if is_granted { label!("inspector-granted") } else { label!("arrow-rejected") };
                 row(Topic::Tally, label!("inspector-vote"), message_value, self.tally_text())
             }
@@ -350,7 +350,8 @@ pub fn comparisons(
     message.fields(from, &mut |name, value| arrival.fields.push((name, value)));
     let mut rows: Vec<_> = arrival.fields.iter().filter_map(|(name, value)| arrival.main_row(name, value)).collect();
     rows.extend(arrival.fields.iter().filter_map(|(name, value)| arrival.extra_row(name, value)));
-    if arrival.summary.verdict == Verdict::Asks && matches!(arrival.summary.kind.rpc(), Some("RequestVote" | "Vote")) {
+    if arrival.summary.verdict == Verdict::Request && matches!(arrival.summary.kind.rpc(), Some("RequestVote" | "Vote"))
+    {
         rows.push(arrival.vote_row());
     }
     rows.sort_by_key(|row| row.topic as u8);

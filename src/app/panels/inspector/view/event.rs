@@ -124,7 +124,7 @@ impl EventView {
             applied_rule.values.clear();
         }
         let sent_messages =
-            replay.inputs.iter().flat_map(|input| input.after.last_step()).filter_map(|event| match event.what {
+            replay.inputs.iter().flat_map(|input| input.after.last_step()).filter_map(|event| match event.kind {
                 TraceEventKind::Sent { to, number, .. } => Some((event.replica, to, number, false)),
                 _ => None,
             });
@@ -165,7 +165,7 @@ fn effect_sentence(session: &Session, input: &HandledInput, name: EventName) -> 
     let preview = preview_sentence(wording::phrases(session), before, after, name)
         .filter(|_| after.fault(id).is_none() && *source != InputSource::Message(id));
     let Some(effect) = preview else {
-        let command_count = trace.iter().take_while(|event| matches!(event.what, TraceEventKind::Command(_))).count();
+        let command_count = trace.iter().take_while(|event| matches!(event.kind, TraceEventKind::Command(_))).count();
         return wording::describe_input(session, &trace[command_count..], false);
     };
     let effect = tr!("inspector-effect", effect = effect).capital();
@@ -193,7 +193,7 @@ pub fn past_event(session: &Session, number: u64) -> Option<EventView> {
         *is_copy = find_flight(before, duplicate).is_some() && find_flight(after, duplicate).is_none();
     }
     let is_dropped =
-        after.last_step().iter().any(|event| matches!(event.what, TraceEventKind::Command(Command::Drop { .. })));
+        after.last_step().iter().any(|event| matches!(event.kind, TraceEventKind::Command(Command::Drop { .. })));
     Some(if is_dropped {
         EventView::new(session, before, name, EventStatus::Dropped(number))
     } else {

@@ -155,7 +155,7 @@ pub fn message(session: &Session, delivery: &EventName) -> Option<MessageView> {
     }
     let (sender, receiver, message_number, _) = message_of(*delivery)?;
     let message_id = (sender, receiver, message_number);
-    let summary_if_sent = |event: &TraceEvent| match event.what {
+    let summary_if_sent = |event: &TraceEvent| match event.kind {
         TraceEventKind::Sent { to, number, summary, .. } if (event.replica, to, number) == message_id => Some(summary),
         _ => None,
     };
@@ -204,7 +204,7 @@ pub fn in_flight_in(language: Phrases, session: &Session, sim: &Sim, delivery: &
             rows
         }
         // A client's request, and below, the response to one.
-        NetworkMessage::Ask(request) => vec![
+        NetworkMessage::Request(request) => vec![
             row(phrases.field(Field::Request), request.number.to_string()),
             row(phrases.field(Field::Attempt), (u16::from(request.attempt) + 1).to_string()),
             row(
@@ -214,7 +214,7 @@ pub fn in_flight_in(language: Phrases, session: &Session, sim: &Sim, delivery: &
         ],
         NetworkMessage::Reply(reply) => vec![
             row(phrases.field(Field::Request), reply.number.to_string()),
-            row(phrases.field(Field::Says), wording::plain(session, &phrases.reply(reply.says))),
+            row(phrases.field(Field::Says), wording::plain(session, &phrases.reply(reply.status))),
         ],
     };
     rows.push(row(phrases.field(Field::Name), delivery.to_string()));

@@ -96,8 +96,8 @@ const TRAILING_FIELDS: [Field; 5] = [
     Field {
         path: "raft_client.form",
         kind: Kind::Choice(
-            |run| EXECUTOR_MODES.iter().position(|mode| *mode == run.client.form),
-            |run, index| run.client.form = EXECUTOR_MODES[index.min(1)],
+            |run| EXECUTOR_MODES.iter().position(|mode| *mode == run.client.mode),
+            |run, index| run.client.mode = EXECUTOR_MODES[index.min(1)],
         ),
     },
 ];
@@ -249,13 +249,12 @@ const RAFT_FIELDS: [Field; 13] = [
         path: "protocol.classic.pipelining",
         kind: Kind::Checkbox(
             |run| match &run.protocol {
-                // `off`, the set of disabled rules, also stores this option.
-                ProtocolSettings::Classic(raft) => Some(raft.off.has_pipelining()),
+                ProtocolSettings::Classic(raft) => Some(raft.options.has_pipelining()),
                 ProtocolSettings::KRaft(_) => None,
             },
             |run, is_enabled| {
                 if let ProtocolSettings::Classic(raft) = &mut run.protocol {
-                    raft.off.set_pipelining(is_enabled);
+                    raft.options.set_pipelining(is_enabled);
                 }
             },
         ),

@@ -102,7 +102,7 @@ pub struct StateDiagram {
 /// The role changes in the last event. A start does not count, and only a candidate can re-enter its own state.
 fn transitions(session: &Session) -> impl Iterator<Item = (ReplicaId, RoleKind, RoleKind)> {
     session.last_step().iter().filter_map(|event| {
-        let TraceEventKind::Note(note) = event.what else { return None };
+        let TraceEventKind::Note(note) = event.kind else { return None };
         let change = note.role_change()?;
         let from = change.from.filter(|&from| from != change.to || from == Candidate)?;
         Some((event.replica, from, change.to))

@@ -73,7 +73,7 @@ fn work_spans(session: &Session, first_step: u64, last_step: u64) -> Vec<WorkSpa
         }
         // A node that stops abandons its work. Stops are among the session's marks, which are sorted by step.
         let marks = &session.marks()[session.marks().partition_point(|mark| mark.step < step)..];
-        for stop_mark in marks.iter().take_while(|mark| mark.step == step).filter(|mark| mark.what == MarkKind::Stopped)
+        for stop_mark in marks.iter().take_while(|mark| mark.step == step).filter(|mark| mark.kind == MarkKind::Stopped)
         {
             for span in spans.iter_mut().filter(|span| span.node == stop_mark.replica) {
                 span.end_step.get_or_insert(step);

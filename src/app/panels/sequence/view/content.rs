@@ -67,7 +67,7 @@ pub struct Sequence {
 }
 
 fn timer_or_command(session: &Session, trace: &[TraceEvent]) -> Option<(ReplicaId, String)> {
-    let (id, label_id) = match trace.first()?.what {
+    let (id, label_id) = match trace.first()?.kind {
         TraceEventKind::Fired { event: EventName::Timer { replica, timer, .. } }
         | TraceEventKind::Command(Command::RunNow { event: EventName::Timer { replica, timer, .. } }) => {
             return Some((replica, wording::plain(session, &language().task(TaskKind::Timer(timer)))));
@@ -97,10 +97,10 @@ pub(crate) fn lifelines(session: &Session, first_step: u64, last_step: u64) -> V
     };
     let mut lifelines: Vec<Lifeline> = session.sim().ids().chain(clients).map(lifeline).collect();
     for mark in session.marks().iter().take_while(|mark| mark.step <= last_step) {
-        let phase = match mark.what {
+        let phase = match mark.kind {
             MarkKind::Became { role, epoch } => (Some(role), epoch),
             MarkKind::Stopped => (None, 0),
-            MarkKind::Committed { .. } | MarkKind::Fault | MarkKind::Broken => continue,
+            MarkKind::Committed { .. } | MarkKind::Fault | MarkKind::Violation => continue,
         };
         let phases = &mut lifelines[mark.replica.index()].phases;
         // Of the phases that began before the diagram, only the last is visible.
@@ -116,7 +116,7 @@ pub(crate) fn lifelines(session: &Session, first_step: u64, last_step: u64) -> V
 fn visible_events(session: &Session, max_events: usize, hidden_kinds: TrafficKinds) -> Vec<(u64, &[TraceEvent])> {
     let current_step = session.begun();
     let is_shown = |&(step, trace): &(u64, &[TraceEvent])| {
-        let mut kinds = trace.iter().filter_map(|event| match &event.what {
+        let mut kinds = trace.iter().filter_map(|event| match &event.kind {
             TraceEventKind::Sent { summary, .. } | TraceEventKind::Delivered { summary, .. } => Some(kind(summary)),
             _ => None,
         });
@@ -140,8 +140,8 @@ pub fn sequence(session: &Session, max_events: usize, hidden_kinds: TrafficKinds
     let mut send_steps: BTreeMap<MessageId, u64> = BTreeMap::new();
     let mut message_ends: Vec<(MessageId, MessageSummary<AnyKind>, End)> = Vec::new();
     for (step, event) in shown_events.iter().flat_map(|&(step, trace)| trace.iter().map(move |event| (step, event))) {
-        match event.what {
-            TraceEventKind::Sent { to, number, fate: outcome, summary, .. } => {
+        match event.kind {
+            TraceEventKind::Sent { to, number, outcome, summary, .. } => {
                 send_steps.insert((event.replica, to, number), step);
                 if matches!(outcome, SendOutcome::Lost | SendOutcome::Cut) {
                     message_ends.push(((event.replica, to, number), summary, End::Lost(step)));

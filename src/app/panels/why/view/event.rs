@@ -51,10 +51,10 @@ pub(super) fn describe_fully(session: &Session, step: u64) -> Sentence {
 /// Describes the user's action in a step, or else the node's main decision. A delivery or a timeout is described in the
 /// same way whether it was due or the user ran it early.
 pub(super) fn describe(session: &Session, step: u64, sent_hop: Option<Hop>) -> Sentence {
-    let as_scheduled_event = |event: &TraceEvent| match event.what {
+    let as_scheduled_event = |event: &TraceEvent| match event.kind {
         TraceEventKind::Command(Command::RunNow { event: EventName::Delivery { .. } }) => None,
         TraceEventKind::Command(Command::RunNow { event: name }) => {
-            Some(TraceEvent { what: TraceEventKind::Fired { event: name }, ..*event })
+            Some(TraceEvent { kind: TraceEventKind::Fired { event: name }, ..*event })
         }
         _ => Some(*event),
     };
@@ -66,12 +66,12 @@ pub(super) fn describe(session: &Session, step: u64, sent_hop: Option<Hop>) -> S
         let original_trace = &input.events;
         let events: Vec<TraceEvent> = original_trace.iter().filter_map(as_scheduled_event).collect();
         let trace = events.as_slice();
-        let Explanation { trigger, why: cause_note, then: effect_note, fault, refused: refusal, .. } =
+        let Explanation { trigger, cause: cause_note, effect: effect_note, fault, rejection: refusal, .. } =
             explain(trace, is_unfinished);
         // A node that restarts as a candidate or a resigned leader has a note that says so, which explains more than
         // the restart itself.
         let resumed_role_note = events.iter().find_map(|event| {
-            let TraceEventKind::Note(note) = event.what else { return None };
+            let TraceEventKind::Note(note) = event.kind else { return None };
             let role_change = note.role_change().filter(|change| change.from.is_none())?;
             matches!(role_change.to, RoleKind::Resigned | RoleKind::Candidate).then_some(note)
         });

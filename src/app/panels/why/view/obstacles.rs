@@ -13,10 +13,10 @@ fn lost_messages_phrase(session: &Session, lost_messages: &[Hop]) -> Sentence {
     // KRaft's followers pull from the leader, so its counterpart of a heartbeat is a Fetch.
     let is_kraft = wording::words(session).pulls;
     let noun_id = |hop: &Hop| match (hop.summary.traffic(), hop.summary.verdict, is_kraft) {
-        (Traffic::Quiet, Verdict::Asks, false) => "unheard-heartbeats",
-        (Traffic::Quiet, Verdict::Asks, true) => "unheard-fetches",
-        (Traffic::Votes, Verdict::Asks, _) => "unheard-vote-requests",
-        (_, Verdict::Asks, _) => "unheard-messages",
+        (Traffic::Heartbeats, Verdict::Request, false) => "unheard-heartbeats",
+        (Traffic::Heartbeats, Verdict::Request, true) => "unheard-fetches",
+        (Traffic::Votes, Verdict::Request, _) => "unheard-vote-requests",
+        (_, Verdict::Request, _) => "unheard-messages",
         _ => "unheard-responses",
     };
     let shared_noun_id = lost_messages
@@ -34,7 +34,7 @@ pub(super) fn obstacle_sentence(
     lost_messages: &[Hop],
 ) -> Sentence {
     let is_one_fetch = wording::words(session).pulls
-        && matches!(lost_messages, [hop] if matches!(hop.summary.traffic(), Traffic::Quiet | Traffic::Entries));
+        && matches!(lost_messages, [hop] if matches!(hop.summary.traffic(), Traffic::Heartbeats | Traffic::Entries));
     let message_id = match obstacle {
         Obstacle::Down => "unheard-down",
         Obstacle::Paused => "unheard-paused",

@@ -164,12 +164,12 @@ fn applied_rule(session: &Session, topic: Topic, chain_link: &Link) -> Option<&'
         }
         Event::StartedElection { .. } | Event::RequestedPreVotes { .. } => note.role_change().is_some(),
         Event::Elected { .. } => note.role_change().is_some_and(|change| change.to == RoleKind::Leader),
-        Event::Committed { .. } => note.summary().theme == NoteCategory::Commit,
+        Event::Committed { .. } => note.summary().category == NoteCategory::Commit,
         _ => false,
     };
     let mut rule = None;
     session.visit_traces(chain_link.step, chain_link.step, &mut |_, trace| {
-        let rule_of_note = trace.iter().find_map(|event| match event.what {
+        let rule_of_note = trace.iter().find_map(|event| match event.kind {
             TraceEventKind::Note(note) if describes_event(&note) => Some(language().rule_of(&note)),
             _ => None,
         });
@@ -277,10 +277,10 @@ fn rivalry_reason(session: &Session, term: u32) -> String {
     let mut timed_out = ReplicaSet::default();
     let mut candidates = ReplicaSet::default();
     for (_, trace) in session.traces() {
-        let is_forced = trace.iter().any(|event| matches!(event.what, TraceEventKind::Command(Command::RunNow { .. })));
+        let is_forced = trace.iter().any(|event| matches!(event.kind, TraceEventKind::Command(Command::RunNow { .. })));
         for event in trace {
             let node = event.replica;
-            match event.what {
+            match event.kind {
                 TraceEventKind::Delivered { summary, .. } if summary.kind.rpc() == Some("EndQuorumEpoch") => {
                     told.insert(node);
                 }

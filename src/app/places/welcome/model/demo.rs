@@ -52,9 +52,9 @@ impl Default for Demo {
     fn default() -> Self {
         let mut session = Session::from_run(Run::newcomer().into_new_run()).expect("a valid run");
         session.elect(ReplicaId(0));
-        while session.is_anything_flying() && session.step() {}
+        while session.has_messages_in_flight() && session.step() {}
         perform(&mut session, ClusterAction::Write);
-        while !session.is_anything_flying() && session.step() {}
+        while !session.has_messages_in_flight() && session.step() {}
         let mut playback = PlaybackState::default();
         playback.play();
         Self { scene: simplified_scene(&session), session, playback, has_acted: false, has_lost_leader: false }
@@ -102,7 +102,7 @@ impl Demo {
 
     /// Goes to the settled state without animation.
     pub fn settle(&mut self) {
-        self.skip_to(|demo| demo.is_settled() && !demo.session.is_anything_flying());
+        self.skip_to(|demo| demo.is_settled() && !demo.session.has_messages_in_flight());
     }
 
     /// Crashes or restarts a node. An early click first lets the write finish, so that there is a value to survive.

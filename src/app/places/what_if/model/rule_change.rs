@@ -109,7 +109,10 @@ impl RuleChange {
             )
         } else {
             let change_name = Some(self.name.to_owned());
-            RandomSearch::new(SearchCriteria { family: Some(family), off: change_name, ..SearchCriteria::default() }, 0)
+            RandomSearch::new(
+                SearchCriteria { family: Some(family), rule_change: change_name, ..SearchCriteria::default() },
+                0,
+            )
         };
         let needs_long_search = self.name == QUORUM && self.impact() == Impact::Unsafe;
         Ok((search, if needs_long_search { LONG_SEARCH_EVENTS } else { SHORT_SEARCH_EVENTS }))

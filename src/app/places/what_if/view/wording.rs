@@ -118,7 +118,7 @@ pub fn error(error: &InputError) -> String {
     let index_and_path = error.path.strip_prefix("settings[").and_then(|rest| rest.split_once("]."));
     match index_and_path.and_then(|(index, path)| Some((index.parse::<usize>().ok()?, path))) {
         Some((index, path)) => {
-            label!("experiment-error", setting = index + 1, error = format!("{}: {}", field_at(path), error.says))
+            label!("experiment-error", setting = index + 1, error = format!("{}: {}", field_at(path), error.message))
         }
         None => error.to_string(),
     }

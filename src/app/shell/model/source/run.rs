@@ -178,7 +178,7 @@ impl Source for RunSource<'_> {
     fn delivered_since(&self, position: u64) -> Vec<MessageId> {
         let Some(session) = self.context.session else { return Vec::new() };
         let new_steps = session.traces().filter(|&(step, _)| step > position && step <= session.begun());
-        let delivered_messages = new_steps.flat_map(|(_, trace)| trace).filter_map(|event| match event.what {
+        let delivered_messages = new_steps.flat_map(|(_, trace)| trace).filter_map(|event| match event.kind {
             TraceEventKind::Delivered { from, number, .. } => Some((from, event.replica, number)),
             _ => None,
         });

@@ -59,7 +59,7 @@ fn candidates(visit: &Visit) -> Vec<(ReplicaId, u32)> {
 /// The nodes that have requested votes or pre-votes after a step.
 fn campaigners_after(session: &Session, step: u64) -> ReplicaSet {
     let is_campaign = |kind| matches!(kind, MarkKind::Became { role: RoleKind::Prospective | RoleKind::Candidate, .. });
-    session.marks().iter().filter(|mark| mark.step > step && is_campaign(mark.what)).map(|mark| mark.replica).collect()
+    session.marks().iter().filter(|mark| mark.step > step && is_campaign(mark.kind)).map(|mark| mark.replica).collect()
 }
 
 #[test]

@@ -149,7 +149,7 @@ fn step_and_back_move_by_one_event_of_the_node_and_follow_a_new_branch() {
         tab.send(Effect::Playback(msg));
         assert_eq!(count(&tab), start + expected);
         let (page, node) = (tab.page(), ReplicaId(1));
-        let messages = page.session().unwrap().last_step().iter().filter_map(|event| match event.what {
+        let messages = page.session().unwrap().last_step().iter().filter_map(|event| match event.kind {
             TraceEventKind::Delivered { from, .. } => Some((from, node)),
             TraceEventKind::Sent { to, .. } => Some((node, to)),
             _ => None,

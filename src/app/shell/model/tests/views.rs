@@ -108,7 +108,7 @@ fn the_thread_of_a_vote_response_leads_back_to_a_timeout_and_forward_to_the_elec
         assert!(session.step());
         // The first vote that is granted, as it is sent.
         answer = answer.or_else(|| {
-            session.last_step().iter().find_map(|event| match event.what {
+            session.last_step().iter().find_map(|event| match event.kind {
                 TraceEventKind::Sent { to, number, summary, .. } if summary.verdict == Verdict::Granted => {
                     Some((event.replica, to, number))
                 }
@@ -122,7 +122,7 @@ fn the_thread_of_a_vote_response_leads_back_to_a_timeout_and_forward_to_the_elec
     assert!(thread.arrived.is_some());
     let first = thread.cause_steps[1];
     let (_, trace) = session.traces().find(|&(step, _)| step == first).expect("it is remembered");
-    assert!(trace.iter().any(|event| matches!(event.what, TraceEventKind::Fired { .. })));
+    assert!(trace.iter().any(|event| matches!(event.kind, TraceEventKind::Fired { .. })));
     for id in &thread.consequences {
         assert_eq!(thread.part(*id), Some(Part::Consequence));
     }
@@ -182,7 +182,7 @@ fn the_costs_of_a_run_agree_with_its_trace() {
     let (whole, rest) = (costs(&session, 0), costs(&session, half_us));
     let (mut sent, mut late) = (0, 0);
     session.visit_traces(1, session.position(), &mut |_, trace| {
-        for event in trace.iter().filter(|event| matches!(event.what, TraceEventKind::Sent { .. })) {
+        for event in trace.iter().filter(|event| matches!(event.kind, TraceEventKind::Sent { .. })) {
             sent += 1;
             late += u32::from(event.at_us > half_us);
         }

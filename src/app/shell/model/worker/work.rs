@@ -24,7 +24,7 @@ pub(crate) fn run_task(task: &Task, send_report: &mut dyn FnMut(Report)) -> Resu
     match task.job.clone() {
         Job::Search { condition, off: disabled_rule, is_here: uses_current_cluster, seed } => {
             let cluster = uses_current_cluster.then_some(run);
-            let criteria = SearchCriteria { cluster, family: Some(family), off: disabled_rule, condition };
+            let criteria = SearchCriteria { cluster, family: Some(family), rule_change: disabled_rule, condition };
             let mut random_search = RandomSearch::new(criteria, seed);
             if let Some(found_run) = search(&mut random_search, u64::MAX, send_report) {
                 shrink(found_run, send_report);

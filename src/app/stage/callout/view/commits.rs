@@ -67,7 +67,7 @@ pub(super) fn is_harmless_doubt(sim: &Sim, leader: ReplicaId, outcome: Outcome, 
         .clients()
         .iter()
         .flat_map(ClientState::requests)
-        .any(|request| request.want == ClientOperation::Read && !request.is_settled());
+        .any(|request| request.operation == ClientOperation::Read && !request.is_settled());
     matches!(outcome, Outcome::RefuseCommit | Outcome::AwaitReplicas)
         && is_committed(sim, leader, offset)
         && !has_waiting_client

@@ -18,13 +18,13 @@ pub(super) fn describe(session: &Session, sim: &Sim, node: ReplicaId) -> Option<
     }
     let current_end = sim.log(node)?.last();
     let own_marks = || session.marks().iter().filter(|mark| mark.replica == node && mark.step <= sim.steps());
-    for stop in own_marks().rev().filter(|mark| mark.what == MarkKind::Stopped).take(RESTARTS_MAX) {
+    for stop in own_marks().rev().filter(|mark| mark.kind == MarkKind::Stopped).take(RESTARTS_MAX) {
         let former_end = stored_log(&session.after_step(stop.step.checked_sub(1)?)?, node)?.last();
         if former_end <= current_end {
             continue;
         }
         // If the node came back with its entries, a leader has removed them since.
-        let start = own_marks().find(|mark| mark.step >= stop.step && matches!(mark.what, MarkKind::Became { .. }))?;
+        let start = own_marks().find(|mark| mark.step >= stop.step && matches!(mark.kind, MarkKind::Became { .. }))?;
         let restarted = session.after_step(start.step)?;
         let kept_log = stored_log(&restarted, node)?;
         if kept_log.last() < former_end {

@@ -19,7 +19,8 @@ fn latest_committed_value(sim: &Sim) -> Option<u64> {
 /// Says why the client's last read was not stale. A read is correct if it reflects every write that was committed when
 /// it began.
 fn explain_last_read(sim: &Sim) -> Option<String> {
-    let read_value = sim.clients().first()?.requests().rfind(|request| request.want == ClientOperation::Read)?.result?;
+    let read_value =
+        sim.clients().first()?.requests().rfind(|request| request.operation == ClientOperation::Read)?.result?;
     let latest_value = latest_committed_value(sim)?;
     Some(if read_value == latest_value {
         label!("near-miss-latest", value = read_value)

@@ -129,13 +129,13 @@ pub(crate) fn commands_for_client(session: &Session, action: ClusterAction, clie
         ClusterAction::SetVoter { node: voter, votes } => {
             let change = if votes { MemberChange::Add } else { MemberChange::Remove };
             let Some((replica, _term)) = sim.leader() else { return Vec::new() };
-            vec![Command::ChangeMembers { replica, how: change, who: ReplicaSet::only(voter) }]
+            vec![Command::ChangeMembers { replica, change, nodes: ReplicaSet::only(voter) }]
         }
         ClusterAction::Replace { node, by } => {
             let new_voters = sim.voters().all().without(ReplicaSet::only(node)).union(ReplicaSet::only(by));
             let change = MemberChange::Replace;
             sim.leader()
-                .map(|(replica, _)| Command::ChangeMembers { replica, how: change, who: new_voters })
+                .map(|(replica, _)| Command::ChangeMembers { replica, change, nodes: new_voters })
                 .into_iter()
                 .collect()
         }
@@ -206,7 +206,7 @@ pub(crate) fn shutdown(replica: ReplicaId) -> Command {
 
 /// One attempt to read x at a node.
 pub(crate) const fn read_at(replica: ReplicaId) -> Command {
-    Command::Ask { replica, ask: StateMachineRequest::Read { key: 0 } }
+    Command::Ask { replica, request: StateMachineRequest::Read { key: 0 } }
 }
 
 /// Blocks both directions of a link.

@@ -26,7 +26,7 @@ pub fn partition_sides(sim: &Sim) -> Vec<ReplicaSet> {
 
 /// Describes the step that sent a message, if its trace is still kept.
 fn describe_sending(session: &Session, (from, to, number, _): FlightName) -> Option<Sentence> {
-    let sends_message = |event: &TraceEvent| match event.what {
+    let sends_message = |event: &TraceEvent| match event.kind {
         TraceEventKind::Sent { to: receiver, number: sent_number, .. } => {
             (event.replica, receiver, sent_number) == (from, to, number)
         }

@@ -23,7 +23,7 @@ pub struct Ballot {
 
 /// Whether a node takes a role in the step with this trace.
 fn takes_role(trace: &[TraceEvent], id: ReplicaId, role: RoleKind) -> bool {
-    trace.iter().any(|event| match event.what {
+    trace.iter().any(|event| match event.kind {
         TraceEventKind::Note(note) => event.replica == id && note.role_change().is_some_and(|change| change.to == role),
         _ => false,
     })
@@ -50,9 +50,9 @@ impl Ballot {
         let past_steps = past_steps.skip_while(|trace| !takes_role(trace, leader, RoleKind::Leader));
         let events = past_steps.take_while(|trace| !takes_role(trace, leader, RoleKind::Candidate)).flatten();
         let responses: Vec<_> = events
-            .filter_map(|event| match event.what {
+            .filter_map(|event| match event.kind {
                 TraceEventKind::Note(note)
-                    if event.replica == leader && note.summary().theme == NoteCategory::Count =>
+                    if event.replica == leader && note.summary().category == NoteCategory::Count =>
                 {
                     note.vote()
                 }

@@ -29,7 +29,7 @@ fn range(min_us: u64, max_us: u64) -> String {
 fn last_contact_us(session: &Session, id: ReplicaId) -> Option<u64> {
     let past_steps = session.traces().rev().skip_while(|&(step, _)| step > session.position());
     past_steps.flat_map(|(_, trace)| trace).find_map(|event| {
-        let TraceEventKind::Delivered { from, .. } = event.what else { return None };
+        let TraceEventKind::Delivered { from, .. } = event.kind else { return None };
         let is_from_voter = session.sim().voters().all().iter().any(|voter| voter == from);
         (event.replica == id && is_from_voter).then_some(event.at_us)
     })

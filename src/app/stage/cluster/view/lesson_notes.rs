@@ -18,14 +18,14 @@ const SECOND_US: u32 = 1_000_000;
 
 /// Whether a timer, rather than a message, has made the node seek votes at this very instant.
 fn has_just_timed_out(session: &Session, id: ReplicaId) -> bool {
-    let starts_campaign = |event: &TraceEvent| match event.what {
+    let starts_campaign = |event: &TraceEvent| match event.kind {
         TraceEventKind::Note(note) if event.replica == id => note.role_change().is_some_and(|change| {
             matches!(change.to, RoleKind::Candidate | RoleKind::Prospective)
                 && change.from != Some(RoleKind::Prospective)
         }),
         _ => false,
     };
-    let is_delivery = |event: &TraceEvent| matches!(event.what, TraceEventKind::Delivered { .. });
+    let is_delivery = |event: &TraceEvent| matches!(event.kind, TraceEventKind::Delivered { .. });
     let past_steps = session.traces().rev().skip_while(|&(step, _)| step > session.position());
     past_steps
         .take_while(|(_, trace)| trace.iter().all(|event| event.at_us + INSTANT_US >= session.sim().now_us()))

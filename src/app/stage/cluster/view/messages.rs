@@ -104,11 +104,13 @@ impl Flight {
 }
 
 fn message_style(summary: &MessageSummary<AnyKind>) -> MessageStyle {
-    let is_heartbeat_traffic = summary.traffic() == Traffic::Quiet;
+    let is_heartbeat_traffic = summary.traffic() == Traffic::Heartbeats;
     match summary.verdict {
-        Verdict::Asks if is_heartbeat_traffic && summary.kind.rpc() == Some("AppendEntries") => MessageStyle::Heartbeat,
-        Verdict::Asks => MessageStyle::Request,
-        Verdict::Plain if is_heartbeat_traffic => MessageStyle::HeartbeatResponse,
+        Verdict::Request if is_heartbeat_traffic && summary.kind.rpc() == Some("AppendEntries") => {
+            MessageStyle::Heartbeat
+        }
+        Verdict::Request => MessageStyle::Request,
+        Verdict::Acknowledged if is_heartbeat_traffic => MessageStyle::HeartbeatResponse,
         _ => MessageStyle::Response,
     }
 }
@@ -136,7 +138,7 @@ pub(crate) fn basic_flight(
         is_altered: false,
         label: String::new(),
         held: None,
-        is_routine: summary.traffic() == Traffic::Quiet,
+        is_routine: summary.traffic() == Traffic::Heartbeats,
         kind: kind(summary),
     }
 }
@@ -175,7 +177,7 @@ fn dropped_flights(session: &Session) -> impl Iterator<Item = Flight> {
 pub(super) fn dropped_flight(session: &Session, action: &Placed) -> Option<Flight> {
     let Command::Drop { from, to, number, is_copy: false } = action.command else { return None };
     // The simulator no longer has the message, so it is rebuilt from the event that sent it.
-    let times_and_summary = session.sent().find_map(|event| match event.what {
+    let times_and_summary = session.sent().find_map(|event| match event.kind {
         TraceEventKind::Sent { to: receiver, number: sent_number, at_us, summary, .. }
             if (event.replica, receiver, sent_number) == (from, to, number) =>
         {
@@ -199,8 +201,8 @@ pub(crate) fn flights(session: &Session) -> Vec<Rc<Flight>> {
         .flights()
         .map(|(key, flight)| {
             let summary = flight.message.summary();
-            // `door_us` is when a message reached a paused node. While it waits there, it is drawn as having arrived.
-            let arrives_us = flight.door_us.unwrap_or(key.at_us);
+            // `paused_arrival_us` is when a message reached a paused node. While it waits there, it is drawn as having arrived.
+            let arrives_us = flight.paused_arrival_us.unwrap_or(key.at_us);
             // How far a held message had come, in thousandths of its latency.
             let held_progress = flight.held.map(|(held_since_us, remaining_us)| {
                 let flown_us = held_since_us.saturating_sub(flight.sent_us);
@@ -231,7 +233,7 @@ pub(crate) fn flights(session: &Session) -> Vec<Rc<Flight>> {
         .collect();
     // The messages that the network has lost are drawn until they would have arrived.
     for lost_message in session.lost() {
-        if let TraceEventKind::Sent { to, number, at_us, summary, .. } = lost_message.sent.what {
+        if let TraceEventKind::Sent { to, number, at_us, summary, .. } = lost_message.sent.kind {
             let rpc = namer.name_summary((lost_message.sent.replica, to, number), &summary);
             let base_flight =
                 basic_flight(&rpc, (lost_message.sent.replica, to), number, &summary, (lost_message.sent.at_us, at_us));

@@ -48,7 +48,7 @@ fn answered(
 fn has_stopped_since(session: &Session, node: ReplicaId, position: u64) -> bool {
     let past_marks = session.marks().iter().rev().skip_while(|mark| mark.step > session.position());
     let mut later_marks = past_marks.take_while(|mark| mark.step > position);
-    later_marks.any(|mark| mark.replica == node && mark.what == MarkKind::Stopped)
+    later_marks.any(|mark| mark.replica == node && mark.kind == MarkKind::Stopped)
 }
 
 /// Whether the read that a command has handed to a node got its response in some steps, or was lost with that node.
@@ -58,7 +58,7 @@ pub(super) fn has_ended_during(session: &Session, placed: Placed, node: ReplicaI
         let stop = session
             .marks()
             .iter()
-            .find(|mark| mark.step > placed.step && mark.replica == node && mark.what == MarkKind::Stopped);
+            .find(|mark| mark.step > placed.step && mark.replica == node && mark.kind == MarkKind::Stopped);
         return stop.is_some_and(|mark| steps.contains(&mark.step));
     }
     session.milestones(steps).iter().any(|reached| match &reached.milestone {
@@ -90,7 +90,7 @@ pub(super) fn retrying_receipt(session: &Session, placed: Placed, client: u8, ke
     let is_own_read = |command| matches!(command, Command::ClientRead { client: reader, .. } if reader == client);
     let later_read_count = count_later_commands(session, placed, is_own_read);
     let requests = session.sim().clients().get(usize::from(client))?.requests();
-    let reads = requests.filter(|request| request.want == ClientOperation::Read);
+    let reads = requests.filter(|request| request.operation == ClientOperation::Read);
     let read = reads.rev().nth(later_read_count)?;
     let (request, status) = match read.outcome {
         Outcome::Acknowledged { offset } => answered(session, placed, key, read.result, offset),

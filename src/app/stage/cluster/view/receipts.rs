@@ -8,14 +8,14 @@ use crate::raft::ReplicaId;
 use crate::sim::{ClientOperation, ClientRequest, Outcome, Property, Sim, client_id};
 
 fn receipt(request: &ClientRequest, sim: &Sim) -> Receipt {
-    let request_text = match request.want {
+    let request_text = match request.operation {
         ClientOperation::Set => language().write(request.key, request.value),
         ClientOperation::Add { .. } => label!("receipt-add", amount = request.value),
         ClientOperation::Read => label!("receipt-read"),
         ClientOperation::Register => label!("receipt-register"),
     };
     let has_stale_read = sim.violations().iter().any(|violation| violation.property == Property::LinearizableReads);
-    let value_read = if request.want == ClientOperation::Read { request.result } else { None };
+    let value_read = if request.operation == ClientOperation::Read { request.result } else { None };
     // A single client is drawn inside the ring, where there is space for one short line.
     let is_only_client = sim.clients().len() == 1;
     let (response_text, state) = match (request.outcome, value_read) {

@@ -38,7 +38,7 @@ pub fn unused_value(session: &Session) -> u64 {
 }
 
 const fn committed_end(mark: &Mark) -> Option<u64> {
-    if let MarkKind::Committed { end } = mark.what { Some(end) } else { None }
+    if let MarkKind::Committed { end } = mark.kind { Some(end) } else { None }
 }
 
 /// The last of the `count` values that a [`Command::Append`] writes.
@@ -52,8 +52,8 @@ fn direct_status(session: &Session, write: Placed, payload: Payload, position: u
     let marks = &session.marks()[..session.marks().partition_point(|mark| mark.step <= position)];
     let (earlier_marks, later_marks) = marks.split_at(marks.partition_point(|mark| mark.step <= write.step));
     let changes_role =
-        |mark: &Mark| mark.replica == node && matches!(mark.what, MarkKind::Became { .. } | MarkKind::Stopped);
-    let last_role = earlier_marks.iter().rfind(|mark| changes_role(mark)).map(|mark| mark.what);
+        |mark: &Mark| mark.replica == node && matches!(mark.kind, MarkKind::Became { .. } | MarkKind::Stopped);
+    let last_role = earlier_marks.iter().rfind(|mark| changes_role(mark)).map(|mark| mark.kind);
     let Some(MarkKind::Became { role: RoleKind::Leader, epoch: term }) = last_role else {
         return RequestStatus::Rejected;
     };
@@ -82,7 +82,7 @@ fn retrying_receipt(session: &Session, placed: Placed, client: u8, key: u16, val
     let request = if state.options().writes == Writes::Set {
         state
             .requests()
-            .rfind(|request| (request.want, request.key, request.value) == (ClientOperation::Set, key, value))?
+            .rfind(|request| (request.operation, request.key, request.value) == (ClientOperation::Set, key, value))?
     } else {
         // Increments all look alike, so only their order tells them apart, and periodic ones upset that.
         let is_own = |command| matches!(command, Command::ClientRequest { client: writer, .. } if writer == client);
@@ -90,12 +90,12 @@ fn retrying_receipt(session: &Session, placed: Placed, client: u8, key: u16, val
         if state.every_us() > 0 || reads::count_later_commands(session, placed, sets_rate) > 0 {
             return None;
         }
-        let increments = state.requests().filter(|request| matches!(request.want, ClientOperation::Add { .. }));
+        let increments = state.requests().filter(|request| matches!(request.operation, ClientOperation::Add { .. }));
         increments.rev().nth(reads::count_later_commands(session, placed, is_own))?
     };
     Some(RequestReceipt {
         client,
-        request: request_name(request.want, request.key, request.value),
+        request: request_name(request.operation, request.key, request.value),
         status: RequestStatus::of_request(request),
         node: None,
         is_new: false,
@@ -122,7 +122,7 @@ fn receipt(session: &Session, placed: Placed) -> Option<RequestReceipt> {
             })
         }
         Command::ClientRequest { client, key, value } => retrying_receipt(session, placed, client, key, value),
-        Command::Ask { replica, ask: StateMachineRequest::Read { key } } => {
+        Command::Ask { replica, request: StateMachineRequest::Read { key } } => {
             reads::direct_receipt(session, placed, replica, key)
         }
         Command::ClientRead { client, key } => reads::retrying_receipt(session, placed, client, key),

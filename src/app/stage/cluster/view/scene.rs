@@ -391,7 +391,7 @@ pub(crate) fn client(session: &Session, client_number: u8) -> Option<Client> {
     let outcome = last_request.map(|request| request.outcome);
     let next_write = language().write(0, next_value(sim));
     // For a screen reader, the client is described by its last request and what it knows of the outcome.
-    let accessible_name = match last_request.map(|request| (request.want, request)) {
+    let accessible_name = match last_request.map(|request| (request.operation, request)) {
         Some((ClientOperation::Read, _)) => crate::label!("client-last-read"),
         Some((ClientOperation::Register, _)) | None => language().client_status(None),
         Some((ClientOperation::Add { .. }, request)) => {

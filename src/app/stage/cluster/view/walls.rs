@@ -64,7 +64,7 @@ pub fn wall_fraction(scene: &Scene, from: ReplicaId, to: ReplicaId) -> Option<f6
 /// may stand still while crosses pile up, so any action other than a delivery clears them.
 pub fn clear_old_crosses(scene: &mut Scene, session: &Session, is_sandbox: bool) {
     let Some(oldest_us) = session.lost().iter().map(|lost| lost.sent.at_us).min() else { return };
-    let clears_crosses = |event: &TraceEvent| match event.what {
+    let clears_crosses = |event: &TraceEvent| match event.kind {
         TraceEventKind::Command(Command::RunNow { event: EventName::Delivery { .. } }) => false,
         TraceEventKind::Command(Command::Heal | Command::Partition { .. } | Command::SetCut { is_cut: false, .. }) => {
             true
@@ -75,7 +75,7 @@ pub fn clear_old_crosses(scene: &mut Scene, session: &Session, is_sandbox: bool)
     let past_steps = session.traces().rev().skip_while(|&(step, _)| step > session.begun());
     let events = past_steps.flat_map(|(_, trace)| trace.iter().rev()).take_while(|event| event.at_us >= oldest_us);
     for event in events.skip_while(|event| !clears_crosses(event)) {
-        if let TraceEventKind::Sent { to, number, fate: SendOutcome::Lost | SendOutcome::Cut, .. } = event.what {
+        if let TraceEventKind::Sent { to, number, outcome: SendOutcome::Lost | SendOutcome::Cut, .. } = event.kind {
             scene.flights.retain(|flight| flight.id() != (event.replica, to, number));
         }
     }
@@ -83,7 +83,7 @@ pub fn clear_old_crosses(scene: &mut Scene, session: &Session, is_sandbox: bool)
 
 /// Extends the arrows of lost messages to their crosses if the last step was the user's, because no time passes then.
 pub fn finish_lost_arrows(scene: &mut Scene, session: &Session) {
-    if session.last_step().iter().any(|event| matches!(event.what, TraceEventKind::Command(_))) {
+    if session.last_step().iter().any(|event| matches!(event.kind, TraceEventKind::Command(_))) {
         for flight in scene.flights.iter_mut().filter(|flight| flight.lost.is_some()) {
             let (sent_us, _) = flight.flight_us;
             Rc::make_mut(flight).flight_us = (sent_us, session.playhead_us());

@@ -60,8 +60,8 @@ pub fn spoken_move(run: RunContext<'_>) -> Option<String> {
 fn missed_delivery(session: &Session) -> Option<Sentence> {
     let trace = session.last_step();
     let delivery =
-        trace.iter().find(|event| matches!(event.what, TraceEventKind::Delivered { is_wasted: true, .. }))?;
-    let is_by_hand = trace.iter().any(|event| matches!(event.what, TraceEventKind::Command(_)));
+        trace.iter().find(|event| matches!(event.kind, TraceEventKind::Delivered { is_wasted: true, .. }))?;
+    let is_by_hand = trace.iter().any(|event| matches!(event.kind, TraceEventKind::Command(_)));
     let is_down = session.sim().ids().any(|id| id == delivery.replica && session.sim().replica(id).is_none());
     (is_by_hand && is_down).then(|| tr!("inspector-missed", node = language().who(delivery.replica)).capital())
 }
@@ -69,7 +69,7 @@ fn missed_delivery(session: &Session) -> Option<Sentence> {
 /// Says why a client has just sent its request to a node other than the leader.
 fn misdirected_request(session: &Session) -> Option<Sentence> {
     let (leader, _) = session.leader()?;
-    session.last_step().iter().find_map(|event| match event.what {
+    session.last_step().iter().find_map(|event| match event.kind {
         TraceEventKind::Sent { to, .. } if client_number(event.replica).is_some() && to != leader => {
             Some(tr!("narration-client-searches", node = language().who(to)))
         }

@@ -25,7 +25,7 @@ fn for_early_timeout(session: &Session) -> Option<Sentence> {
     for (_, trace) in
         past_traces.take_while(|(_, trace)| trace.first().map(|event| event.at_us) == Some(session.playhead_us()))
     {
-        let Some(TraceEventKind::Command(command)) = trace.first().map(|event| event.what) else { break };
+        let Some(TraceEventKind::Command(command)) = trace.first().map(|event| event.kind) else { break };
         match command {
             _ if is_forced_timeout(command.into()) => return was_refused.then(|| tr!("advice-let-time-pass")),
             Command::RunNow { .. } => was_refused |= is_refusal_for_leader(trace),
@@ -57,7 +57,7 @@ fn for_open_request(session: &Session, requests: &[OpenRequest]) -> Option<Sente
 /// The node that the last requested change was to make a voter, if it is running and is not one yet.
 fn awaited_voter(session: &Session) -> Option<ReplicaId> {
     let (change, nodes) = session.past_actions().iter().rev().find_map(|action| match action.command {
-        Command::ChangeMembers { how, who, .. } => Some((how, who)),
+        Command::ChangeMembers { change, nodes, .. } => Some((change, nodes)),
         _ => None,
     })?;
     let sim = session.sim();

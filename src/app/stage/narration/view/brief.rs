@@ -39,7 +39,7 @@ fn changed_node(change: Change) -> Option<ReplicaId> {
         | Change::Role(id)
         | Change::Vote { by: id, .. }
         | Change::Log(id)
-        | Change::Cut(id)
+        | Change::Truncated(id)
         | Change::Noted { by: id, .. }
         | Change::Refused { by: id, .. } => Some(id),
         Change::Network => None,
@@ -92,7 +92,7 @@ fn change_context(session: &Session, step: u64, change: Change) -> ChangeContext
 
 /// The brief for a change of the network, unless it is fully connected or the general wording of a partition fits.
 fn network_brief(sim: &Sim, trace: &[TraceEvent]) -> Option<Sentence> {
-    let changed_link = trace.iter().find_map(|event| match event.what {
+    let changed_link = trace.iter().find_map(|event| match event.kind {
         TraceEventKind::Command(Command::SetCut { from, to, .. }) => Some((from, to)),
         _ => None,
     });
@@ -170,7 +170,7 @@ fn specific_brief(session: &Session, change: Change, input: &Input, context: &Ch
     let phrases = wording::step_phrases(session, trace);
     let mut notes = notes_of(trace);
     let is_pre_vote = notes.clone().any(|note| note.is_pre_vote());
-    let trace_has = |predicate: fn(&TraceEventKind) -> bool| trace.iter().any(|event| predicate(&event.what));
+    let trace_has = |predicate: fn(&TraceEventKind) -> bool| trace.iter().any(|event| predicate(&event.kind));
     let is_pause = trace_has(|kind| matches!(kind, TraceEventKind::Command(Command::Pause { .. })));
     // During a membership change, a leader's own configuration and the cluster's can differ, so both are tested.
     let has_joint_configuration = |id| session.sim().votes(id).is_some_and(|votes| votes.voters.both().is_some());
@@ -183,11 +183,11 @@ fn specific_brief(session: &Session, change: Change, input: &Input, context: &Ch
         _ if trace_has(|kind| matches!(kind, TraceEventKind::Failed(..))) => {
             wording::describe_input(session, &input.events, false)
         }
-        Change::Vote { by, to, is_yes } if is_pre_vote => {
-            describe_vote(if is_yes { "brief-pre-vote-granted" } else { "brief-pre-vote-rejected" }, to, by)
+        Change::Vote { by, to, is_granted } if is_pre_vote => {
+            describe_vote(if is_granted { "brief-pre-vote-granted" } else { "brief-pre-vote-rejected" }, to, by)
         }
-        Change::Counted { candidate, from, is_yes } if is_pre_vote => {
-            describe_vote(if is_yes { "brief-pre-vote-counted" } else { "brief-pre-vote-denied" }, candidate, from)
+        Change::Counted { candidate, from, is_granted } if is_pre_vote => {
+            describe_vote(if is_granted { "brief-pre-vote-counted" } else { "brief-pre-vote-denied" }, candidate, from)
         }
         Change::Campaigns(id) => {
             let role_notes = notes.filter(|note| note.role_change().is_some());
@@ -230,8 +230,10 @@ fn specific_brief(session: &Session, change: Change, input: &Input, context: &Ch
             tr!(for phrases, "brief-committed-entry", entry = entry)
         }
         // Records that wait for their batch, and the chunks of a snapshot, do not change the log yet.
-        Change::Log(id) if !notes.clone().any(|note| note.is_append()) => phrases
-            .note(id, &notes.find(|note| matches!(note.summary().theme, NoteCategory::Log | NoteCategory::Taken))?),
+        Change::Log(id) if !notes.clone().any(|note| note.is_append()) => phrases.note(
+            id,
+            &notes.find(|note| matches!(note.summary().category, NoteCategory::Log | NoteCategory::WriteAccepted))?,
+        ),
         Change::Log(id) if context.write.is_none() && !context.has_new_voters => {
             let log = session.sim().log(id)?;
             let payload = log.get(log.end_offset().checked_sub(1)?)?.payload;
@@ -308,7 +310,7 @@ pub(super) fn quiet_brief(session: &Session, step: u64) -> Option<Sentence> {
             if informed.len() > 1 {
                 return Some(tr!("brief-commit-known", nodes = nodes, writes = writes, count = count).capital());
             }
-            let message = session.trace_at(step)?.iter().find_map(|event| match event.what {
+            let message = session.trace_at(step)?.iter().find_map(|event| match event.kind {
                 TraceEventKind::Delivered { summary, .. } => Some(message_name(session, summary)),
                 _ => None,
             })?;

@@ -39,7 +39,7 @@ fn looks_open(sim: &Sim, candidate: ReplicaId) -> bool {
         let vote =
             sim.status(voter).filter(|status| is_real_vote && status.epoch == term).and_then(|status| status.voted);
         vote.is_none_or(|voted| voted == candidate)
-            && (is_in_flight(candidate, voter, Verdict::Asks)
+            && (is_in_flight(candidate, voter, Verdict::Request)
                 || is_in_flight(voter, candidate, Verdict::Granted)
                 || [candidate, voter].into_iter().any(|node| sim.has_unfinished_work(node)))
     };
@@ -138,6 +138,6 @@ pub(super) fn beside_leader(moment: &Moment<'_>) -> Option<Statement> {
     if moment.has_steady_writes() || !matches!(moment.state, Headline::Leads { .. }) {
         return None;
     }
-    let role_changes = moment.recent_marks().filter(|mark| matches!(mark.what, MarkKind::Became { .. }));
+    let role_changes = moment.recent_marks().filter(|mark| matches!(mark.kind, MarkKind::Became { .. }));
     describe(moment, role_changes.map(|mark| mark.replica).filter(|&id| seeks_votes(moment.sim, id)).collect())
 }

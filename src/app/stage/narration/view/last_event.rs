@@ -10,21 +10,21 @@ use crate::tr;
 
 /// If the last event delivered a vote: the earlier event in which the voter decided, and its reason.
 fn vote_decision(session: &Session) -> Option<(u64, Sentence)> {
-    let reply_id = session.last_step().iter().find_map(|event| match event.what {
+    let reply_id = session.last_step().iter().find_map(|event| match event.kind {
         TraceEventKind::Delivered { from, number, .. } => Some((from, event.replica, number)),
         _ => None,
     })?;
     let is_reply = |event: &TraceEvent| {
-        matches!(event.what, TraceEventKind::Sent { to, number, summary, .. }
-            if (event.replica, to, number) == reply_id && summary.verdict != crate::raft::Verdict::Asks)
+        matches!(event.kind, TraceEventKind::Sent { to, number, summary, .. }
+            if (event.replica, to, number) == reply_id && summary.verdict != crate::raft::Verdict::Request)
     };
     let (step, request) = session
         .traces()
         .rev()
         .find_map(|(step, trace)| Some((step, input_that(trace, |events| events.iter().any(is_reply))?)))?;
-    request.events.iter().find_map(|event| match event.what {
+    request.events.iter().find_map(|event| match event.kind {
         TraceEventKind::Note(note)
-            if matches!(note.summary().theme, NoteCategory::Vote | NoteCategory::VoteRefused) =>
+            if matches!(note.summary().category, NoteCategory::Vote | NoteCategory::VoteRefused) =>
         {
             Some((step, wording::phrases(session).note(event.replica, &note)))
         }
@@ -46,14 +46,14 @@ pub fn describe_last_event(session: &Session) -> Sentence {
 /// Describes only the task that has just run: what it decided, or else what it sent. `None` if no task has run.
 pub(crate) fn describe_last_task(session: &Session) -> Option<Sentence> {
     let (phrases, events) = (wording::phrases(session), session.last_step());
-    let (index, node, kind) = events.iter().enumerate().rev().find_map(|(index, event)| match event.what {
+    let (index, node, kind) = events.iter().enumerate().rev().find_map(|(index, event)| match event.kind {
         TraceEventKind::Task { kind, .. } => Some((index, event.replica, kind)),
         _ => None,
     })?;
     let effects = &events[index..];
-    let send_count = effects.iter().filter(|event| matches!(event.what, TraceEventKind::Sent { .. })).count();
+    let send_count = effects.iter().filter(|event| matches!(event.kind, TraceEventKind::Sent { .. })).count();
     let effect = match notes_of(effects).max_by_key(|note| (note.ballot().is_some(), note.summary().weight)) {
-        _ if effects.iter().any(|event| matches!(event.what, TraceEventKind::Failed(..))) => return None,
+        _ if effects.iter().any(|event| matches!(event.kind, TraceEventKind::Failed(..))) => return None,
         Some(note) => wording::step_phrases(session, events).note(node, &note),
         None if send_count > 0 => tr!("narration-task-sends", count = send_count),
         None => Sentence::default(),

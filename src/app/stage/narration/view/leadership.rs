@@ -17,7 +17,7 @@ use crate::tr;
 /// The nodes that have won an election so far, the latest first.
 fn winners(session: &Session) -> impl Iterator<Item = ReplicaId> {
     let marks = session.past_marks().iter().rev();
-    marks.filter(|mark| matches!(mark.what, MarkKind::Became { role: RoleKind::Leader, .. })).map(|mark| mark.replica)
+    marks.filter(|mark| matches!(mark.kind, MarkKind::Became { role: RoleKind::Leader, .. })).map(|mark| mark.replica)
 }
 
 /// Whether a running leader can exchange messages with a majority.

@@ -49,7 +49,7 @@ pub(super) fn refused_move(moment: &Moment<'_>) -> Option<Statement> {
     let last_position = moment.news.last()?.position;
     let mut later_marks = moment.recent_marks().take_while(|mark| mark.step > last_position);
     if moment.session.trace_at(last_position)?.first()?.at_us < moment.session.playhead_us()
-        || later_marks.any(|mark| matches!(mark.what, MarkKind::Became { .. }))
+        || later_marks.any(|mark| matches!(mark.kind, MarkKind::Became { .. }))
     {
         return None;
     }

@@ -70,7 +70,7 @@ fn expects_entries(session: &Session) -> bool {
 /// The entries that the last event appended, replaced or removed.
 pub fn changed_entries(session: &Session, sim_before: &Sim) -> Vec<(ReplicaId, u64)> {
     // `NumberEntries` only sets up the initial logs of a run, so it does not count as a change.
-    if session.last_step().iter().any(|event| matches!(event.what, TraceEventKind::Command(Command::NumberEntries))) {
+    if session.last_step().iter().any(|event| matches!(event.kind, TraceEventKind::Command(Command::NumberEntries))) {
         return Vec::new();
     }
     let sim = session.sim();
@@ -86,7 +86,7 @@ pub fn changed_entries(session: &Session, sim_before: &Sim) -> Vec<(ReplicaId, u
 /// The node whose log the narration describes.
 fn node_of_last_log_change(session: &Session) -> Option<ReplicaId> {
     match last_notable_change(session)? {
-        (_, Change::Log(node) | Change::Cut(node), _) => Some(node),
+        (_, Change::Log(node) | Change::Truncated(node), _) => Some(node),
         _ => None,
     }
 }

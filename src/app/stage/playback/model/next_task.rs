@@ -50,7 +50,7 @@ pub fn can_run_task(session: &Session, node: ReplicaId) -> bool {
 
 /// The number of the node's last task in the current event.
 fn last_task(session: &Session, node: ReplicaId) -> Option<u64> {
-    session.last_step().iter().rev().find_map(|event| match event.what {
+    session.last_step().iter().rev().find_map(|event| match event.kind {
         TraceEventKind::Task { number, .. } if event.replica == node => Some(number),
         _ => None,
     })

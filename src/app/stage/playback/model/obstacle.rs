@@ -46,7 +46,7 @@ fn past_marks(session: &Session) -> &[Mark] {
 
 /// The election wins so far, latest first.
 fn election_wins(session: &Session) -> impl Iterator<Item = &Mark> {
-    past_marks(session).iter().rev().filter(|mark| matches!(mark.what, MarkKind::Became { role: RoleKind::Leader, .. }))
+    past_marks(session).iter().rev().filter(|mark| matches!(mark.kind, MarkKind::Became { role: RoleKind::Leader, .. }))
 }
 
 /// The last change of leader, if it came after `start_position` and the old leader had stepped down by then.
@@ -56,9 +56,9 @@ fn succession(session: &Session, start_position: u64) -> Option<Obstacle> {
     let mut marks_between =
         past_marks(session).iter().filter(|mark| old_win.step < mark.step && mark.step < new_win.step);
     let end_of_leadership = marks_between.find(|mark| {
-        mark.replica == old_win.replica && matches!(mark.what, MarkKind::Became { .. } | MarkKind::Stopped)
+        mark.replica == old_win.replica && matches!(mark.kind, MarkKind::Became { .. } | MarkKind::Stopped)
     })?;
-    (end_of_leadership.what != MarkKind::Stopped && old_win.replica != new_win.replica)
+    (end_of_leadership.kind != MarkKind::Stopped && old_win.replica != new_win.replica)
         .then_some(Obstacle::Succession { old: old_win.replica, new: new_win.replica })
 }
 
@@ -138,9 +138,9 @@ fn has_settled(session: &Session) -> bool {
     let (now_us, timeout_us) = (session.playhead_us(), session.base().protocol.longest_timeout_us());
     let last_change_us =
         election_wins(session).next().map(|win| win.at_us).max(session.actions().last().map(|action| action.at_us));
-    // A message that the user holds, or that waits for a paused node (`door_us`), does not arrive by itself.
+    // A message that the user holds, or that waits for a paused node, does not arrive by itself.
     let has_delayed_message = session.sim().flights().any(|(key, flight)| {
-        flight.held.is_none() && flight.door_us.is_none() && key.at_us > now_us.saturating_add(timeout_us)
+        flight.held.is_none() && flight.paused_arrival_us.is_none() && key.at_us > now_us.saturating_add(timeout_us)
     });
     now_us.saturating_sub(last_change_us.unwrap_or(0)) >= SETTLING_TIMEOUTS * timeout_us && !has_delayed_message
 }

@@ -31,7 +31,7 @@ pub enum RepeatedOutcome {
 }
 
 fn is_rejection(event: &TraceEvent) -> bool {
-    matches!(event.what, TraceEventKind::Sent { summary, .. } if summary.verdict == Verdict::Refused)
+    matches!(event.kind, TraceEventKind::Sent { summary, .. } if summary.verdict == Verdict::Refused)
 }
 
 impl RepeatedOutcome {
@@ -39,18 +39,18 @@ impl RepeatedOutcome {
     fn of(change: Change, trace: &[TraceEvent]) -> Option<Self> {
         let mut notes = trace
             .iter()
-            .filter_map(|event| if let TraceEventKind::Note(note) = event.what { Some(note) } else { None });
+            .filter_map(|event| if let TraceEventKind::Note(note) = event.kind { Some(note) } else { None });
         let is_pre_vote = notes.clone().any(|note| note.is_pre_vote());
         let mut role_changes = notes.clone().filter_map(|note| note.role_change());
-        let is_user_command = trace.iter().any(|event| matches!(event.what, TraceEventKind::Command(_)));
+        let is_user_command = trace.iter().any(|event| matches!(event.kind, TraceEventKind::Command(_)));
         let ends_candidacy = role_changes.clone().any(|change| change.from == Some(RoleKind::Candidate));
         match change {
             _ if is_user_command || ends_candidacy => None,
             // A node that changes its role and also rejects the request has done more than follow the winner.
             Change::Role(_) if trace.iter().any(is_rejection) => None,
-            Change::Vote { is_yes: true, .. } => is_pre_vote.then_some(Self::PreVoteGranted),
+            Change::Vote { is_granted: true, .. } => is_pre_vote.then_some(Self::PreVoteGranted),
             Change::Vote { .. } => Some(Self::Rejected { is_pre_vote, reason: notes.find_map(|note| note.ballot())? }),
-            Change::Counted { is_yes, .. } => Some(Self::Counted { is_pre_vote, is_granted: is_yes }),
+            Change::Counted { is_granted, .. } => Some(Self::Counted { is_pre_vote, is_granted }),
             Change::Role(_) => (role_changes.next_back()?.to == RoleKind::Follower).then_some(Self::Follows),
             _ => None,
         }

@@ -29,7 +29,7 @@ const IDLE_SLOWDOWN: f64 = 5.0;
 /// vote response that reaches its candidate, and `Noted` an event such as a snapshot or a membership change.
 pub(crate) const fn change_pause_ms(change: Change) -> f64 {
     match change {
-        Change::Elected { .. } | Change::Cut(_) => 700.0,
+        Change::Elected { .. } | Change::Truncated(_) => 700.0,
         Change::Campaigns(_) => 500.0,
         Change::Stopped(_) | Change::Started(_) | Change::Network | Change::Deposed(_) => 400.0,
         Change::Counted { .. } => 350.0,
@@ -58,7 +58,7 @@ pub(crate) fn adaptive_speed(session: &Session, scene: &Scene) -> f64 {
         spans_us.map(|(sent_us, arrives_us)| arrives_us.saturating_sub(sent_us)).min().map(to_f64)
     };
     let has_had_leader = session.marks().iter().any(|mark| {
-        mark.step < session.position() && matches!(mark.what, MarkKind::Became { role: RoleKind::Leader, .. })
+        mark.step < session.position() && matches!(mark.kind, MarkKind::Became { role: RoleKind::Leader, .. })
     });
     if let Some(flight_us) = shortest_flight_us(&mut in_flight().filter(|flight| is_worth_watching(flight))) {
         return flight_us / if has_had_leader { FLIGHT_MS } else { FIRST_ELECTION_FLIGHT_MS };

@@ -131,7 +131,7 @@ impl<'a> RunContext<'a> {
             chosen_messages.push(message);
         }
         let steps = session.traces().rev().skip_while(|&(step, _)| step > session.begun()).take(RECENT_STEPS);
-        let latest_messages = steps.flat_map(|(_, trace)| trace).filter_map(|event| match event.what {
+        let latest_messages = steps.flat_map(|(_, trace)| trace).filter_map(|event| match event.kind {
             TraceEventKind::Sent { to, number, .. } => Some((event.replica, to, number)),
             _ => None,
         });

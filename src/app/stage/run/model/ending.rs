@@ -83,9 +83,9 @@ impl Lookahead {
 fn requested_writes(sim: &Sim) -> impl Iterator<Item = Payload> {
     // `taken` lists the log positions at which a leader has appended the write.
     let is_pending = move |request: &&ClientRequest| {
-        request.want == ClientOperation::Set
+        request.operation == ClientOperation::Set
             && !request.is_settled()
-            && !request.taken.iter().any(|place| is_committed(sim, place))
+            && !request.appended_at.iter().any(|place| is_committed(sim, place))
     };
     let requests = sim.clients().iter().flat_map(|client| client.requests());
     requests.filter(is_pending).map(|request| Payload::Set { key: request.key, value: request.value })

@@ -27,6 +27,6 @@ impl Membership {
 
     #[must_use]
     pub const fn change_command(&self, change: MemberChange, nodes: ReplicaSet) -> Command {
-        Command::ChangeMembers { replica: self.leader, how: change, who: nodes }
+        Command::ChangeMembers { replica: self.leader, change, nodes }
     }
 }

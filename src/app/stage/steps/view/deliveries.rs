@@ -25,7 +25,7 @@ pub struct Delivery {
 impl Delivery {
     /// `sim` is the cluster before the step with this trace.
     fn of(sim: &Sim, trace: &[TraceEvent]) -> Option<Self> {
-        trace.iter().find(|event| matches!(event.what, TraceEventKind::Delivered { is_wasted: false, .. }))?;
+        trace.iter().find(|event| matches!(event.kind, TraceEventKind::Delivered { is_wasted: false, .. }))?;
         let message @ (from, to, ..) = triggering_event(trace).and_then(message_of)?;
         let flight = find_flight(sim, message);
         let records = flight.and_then(|flight| carried_entries(&flight.message, from));

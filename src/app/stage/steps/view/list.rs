@@ -83,7 +83,7 @@ fn early_steps(session: &Session, end_position: u64, max_count: usize) -> impl I
         session.actions().iter().rev().filter(|action| action.step < end_position && is_listed_action(session, action));
     let actions = actions.filter_map(|action| Some((action.step + 1, name_of_action(session, action.command)?)));
     let marks = session.marks().iter().rev().filter(|mark| (1..=end_position).contains(&mark.step));
-    let wins = marks.filter(|mark| matches!(mark.what, MarkKind::Became { role: RoleKind::Leader, .. }));
+    let wins = marks.filter(|mark| matches!(mark.kind, MarkKind::Became { role: RoleKind::Leader, .. }));
     let wins = wins.map(|mark| (mark.step, name_of_win(session, mark.replica)));
     let names_by_position: BTreeMap<u64, String> = wins.take(max_count).chain(actions.take(max_count)).collect();
     names_by_position.into_iter().rev().take(max_count).map(|(position, name)| ListedStep { position, name })

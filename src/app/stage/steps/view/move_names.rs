@@ -26,7 +26,7 @@ fn early_event_name(event: EventName) -> Sentence {
         EventName::Timer { timer, .. } => {
             tr!("step-timer", node = node, name = language().task(TaskKind::Timer(timer)))
         }
-        EventName::Client { alarm, .. } => tr!("step-timer", node = node, name = client_timer_name(alarm)),
+        EventName::Client { timer, .. } => tr!("step-timer", node = node, name = client_timer_name(timer)),
         EventName::Task { .. } => tr!("step-task"),
     }
 }

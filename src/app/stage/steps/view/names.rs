@@ -41,10 +41,10 @@ fn command_template(command: Command) -> Option<NameTemplate> {
         Command::TakeSnapshot { .. } => "step-snapshot",
         Command::Append { .. }
         | Command::ClientRequest { .. }
-        | Command::Ask { ask: StateMachineRequest::Add { .. }, .. } => "step-write",
-        Command::Ask { ask: StateMachineRequest::Read { .. }, .. } => "step-direct-read",
+        | Command::Ask { request: StateMachineRequest::Add { .. }, .. } => "step-write",
+        Command::Ask { request: StateMachineRequest::Read { .. }, .. } => "step-direct-read",
         Command::ClientRead { .. } => "step-read",
-        Command::Ask { ask: StateMachineRequest::Register, .. } => "step-session",
+        Command::Ask { request: StateMachineRequest::Register, .. } => "step-session",
         Command::AddClient { .. } => "step-client",
         Command::SetRate { every_us: 0, .. } => "step-writes-stop",
         Command::SetRate { .. } => "step-writes",
@@ -102,10 +102,10 @@ fn change_template(change: Change, input: &Input, results: &[Milestone]) -> Opti
         Change::Campaigns(node) if is_timeout => about_node("step-times-out", node),
         Change::Campaigns(node) if new_role == Some(RoleKind::Prospective) => about_node("step-starts-pre-vote", node),
         Change::Campaigns(node) => about_node("step-campaigns", node),
-        Change::Vote { by: voter, to: candidate, is_yes: false } => ("step-rejects", voter, candidate),
+        Change::Vote { by: voter, to: candidate, is_granted: false } => ("step-rejects", voter, candidate),
         Change::Vote { by: voter, to: candidate, .. } if is_pre_vote => ("step-pre-votes", voter, candidate),
         Change::Vote { by: voter, to: candidate, .. } => ("step-votes", voter, candidate),
-        Change::Counted { candidate, from, is_yes: false } => ("step-counts-rejection", candidate, from),
+        Change::Counted { candidate, from, is_granted: false } => ("step-counts-rejection", candidate, from),
         Change::Counted { candidate, from, .. } if is_pre_vote => ("step-counts-pre-vote", candidate, from),
         Change::Counted { candidate, from, .. } => ("step-counts", candidate, from),
         Change::Deposed(node) => match notes.filter(|note| note.ballot().is_some()).find_map(|note| note.vote()) {
@@ -146,34 +146,34 @@ pub(super) fn client_timer_name(timer: ClientTimer) -> String {
 
 /// The name of a delivery, a timer or a task.
 fn trigger_name(session: &Session, namer: &MessageNamer, event: &TraceEvent) -> Option<Sentence> {
-    let node_name = language().who(match event.what {
+    let node_name = language().who(match event.kind {
         TraceEventKind::Command(Command::RunNow { event: EventName::Client { client, .. } }) => client_id(client),
         _ => event.replica,
     });
     let task_name = |kind| wording::plain(session, &language().task(kind));
-    let timer_name = match event.what {
+    let timer_name = match event.kind {
         TraceEventKind::Delivered { is_wasted: true, .. } => return Some(tr!("step-missed-message", node = node_name)),
         TraceEventKind::Delivered { from, .. } if from == event.replica => {
             return Some(tr!("step-own-fetch", node = node_name));
         }
         TraceEventKind::Delivered { from, summary, .. }
-            if summary.traffic() == Traffic::Votes && summary.verdict != Verdict::Asks =>
+            if summary.traffic() == Traffic::Votes && summary.verdict != Verdict::Request =>
         {
             return Some(sentence(("step-reply", event.replica, from)));
         }
         TraceEventKind::Delivered { from, number, summary, .. } => {
             let rpc_name = summary.kind.rpc().map(|_| namer.name_summary((from, event.replica, number), &summary).name);
             let message_name = match (rpc_name, summary.verdict) {
-                (Some(rpc_name), Verdict::Asks) => rpc_name,
+                (Some(rpc_name), Verdict::Request) => rpc_name,
                 (Some(rpc_name), _) => label!("step-response", rpc = rpc_name),
-                (None, Verdict::Asks) => label!("inspector-request"),
+                (None, Verdict::Request) => label!("inspector-request"),
                 (None, _) => label!("inspector-response"),
             };
             return Some(tr!("step-message", node = node_name, other = language().who(from), message = message_name));
         }
         TraceEventKind::Fired { event } | TraceEventKind::Command(Command::RunNow { event }) => match event {
             EventName::Timer { timer, .. } => task_name(TaskKind::Timer(timer)),
-            EventName::Client { alarm, .. } => client_timer_name(alarm),
+            EventName::Client { timer, .. } => client_timer_name(timer),
             EventName::Delivery { .. } | EventName::Task { .. } => return None,
         },
         TraceEventKind::Task { kind, .. } => {
@@ -188,11 +188,11 @@ fn trigger_name(session: &Session, namer: &MessageNamer, event: &TraceEvent) -> 
 /// The name of an input that has waited, so that the step's trace has no delivery or timer for it.
 fn queued_input_name(input: &Input) -> Option<Sentence> {
     let first = input.events.first().filter(|event| {
-        matches!(event.what, TraceEventKind::Task { .. } | TraceEventKind::Fired { event: EventName::Task { .. } })
+        matches!(event.kind, TraceEventKind::Task { .. } | TraceEventKind::Fired { event: EventName::Task { .. } })
     })?;
-    let is_rejected = notes_of(&input.events).any(|note| note.summary().theme == NoteCategory::Refusal)
+    let is_rejected = notes_of(&input.events).any(|note| note.summary().category == NoteCategory::Refusal)
         && input.events.iter().any(
-            |event| matches!(event.what, TraceEventKind::Sent { summary, .. } if summary.verdict == Verdict::Refused),
+            |event| matches!(event.kind, TraceEventKind::Sent { summary, .. } if summary.verdict == Verdict::Refused),
         );
     let node = first.replica;
     Some(sentence(match input.source {
@@ -205,14 +205,14 @@ fn queued_input_name(input: &Input) -> Option<Sentence> {
 }
 
 fn membership_request(session: &Session, action: Command) -> Option<Sentence> {
-    let Command::ChangeMembers { replica, how, who } = action else { return None };
-    let label_id = match how {
+    let Command::ChangeMembers { replica, change, nodes } = action else { return None };
+    let label_id = match change {
         MemberChange::Add => "step-add-voters",
         MemberChange::Remove => "step-remove-members",
         MemberChange::Learn => "step-add-learners",
         MemberChange::Replace => "step-replace-voters",
     };
-    Some(tr!(label_id, node = language().who(replica), members = wording::phrases(session).nodes(who)))
+    Some(tr!(label_id, node = language().who(replica), members = wording::phrases(session).nodes(nodes)))
 }
 
 fn action_name(session: &Session, action: Command) -> Option<Sentence> {
@@ -229,7 +229,7 @@ fn action_name(session: &Session, action: Command) -> Option<Sentence> {
 }
 
 fn action_of(input: &Input) -> Option<Command> {
-    input.events.iter().find_map(|event| match event.what {
+    input.events.iter().find_map(|event| match event.kind {
         TraceEventKind::Command(command) => Some(command.into()),
         _ => None,
     })

@@ -15,7 +15,7 @@ const LINES_MAX: usize = 5;
 /// Whether a node has won an election between a step and the present.
 fn has_won_since(session: &Session, node: ReplicaId, step: u64) -> bool {
     session.marks().iter().any(|mark| {
-        matches!(mark.what, MarkKind::Became { role: RoleKind::Leader, .. })
+        matches!(mark.kind, MarkKind::Became { role: RoleKind::Leader, .. })
             && mark.replica == node
             && (step + 1..=session.position()).contains(&mark.step)
     })
@@ -44,7 +44,7 @@ fn action_lines(session: &Session) -> impl Iterator<Item = (u64, String)> {
 pub fn recap(session: &Session) -> Vec<String> {
     let past_marks = session.marks().iter().rev().filter(|mark| (1..=session.position()).contains(&mark.step));
     let wins = past_marks.filter_map(|mark| {
-        let MarkKind::Became { role: RoleKind::Leader, epoch } = mark.what else { return None };
+        let MarkKind::Became { role: RoleKind::Leader, epoch } = mark.kind else { return None };
         Some((mark.step, wording::plain(session, &win_name(session, mark.replica, epoch))))
     });
     let lines: BTreeMap<_, _> = action_lines(session).take(LINES_MAX).chain(wins.take(LINES_MAX)).collect();

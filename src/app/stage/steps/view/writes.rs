@@ -44,19 +44,19 @@ pub(super) struct Rejection {
 
 impl Rejection {
     pub fn find(trace: &[TraceEvent]) -> Option<Self> {
-        let (node, sender, request) = trace.iter().find_map(|event| match event.what {
+        let (node, sender, request) = trace.iter().find_map(|event| match event.kind {
             TraceEventKind::Delivered { from, summary, .. } => Some((event.replica, from, summary)),
             _ => None,
         })?;
-        let response = trace.iter().find_map(|event| match event.what {
+        let response = trace.iter().find_map(|event| match event.kind {
             TraceEventKind::Sent { to, summary, .. } if to == sender && summary.verdict == Verdict::Refused => {
                 Some(summary)
             }
             _ => None,
         })?;
-        let is_from_leader = request.verdict == Verdict::Asks
+        let is_from_leader = request.verdict == Verdict::Request
             && matches!(request.kind.rpc(), Some("AppendEntries" | "InstallSnapshot" | "BeginQuorumEpoch"));
-        let is_refusal = notes_of(trace).any(|note| note.summary().theme == NoteCategory::Refusal);
+        let is_refusal = notes_of(trace).any(|note| note.summary().category == NoteCategory::Refusal);
         (is_from_leader && is_refusal).then_some(Self { node, sender, is_for_old_term: request.epoch < response.epoch })
     }
 

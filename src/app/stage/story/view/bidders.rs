@@ -95,7 +95,7 @@ fn answered_bids(session: &Session) -> Vec<(Bid, ReplicaId, u64)> {
     let events = past_steps.flat_map(|(step, trace)| trace.iter().map(move |event| (step, event)));
     let commits = events
         .take_while(|(_, event)| event.at_us + BID_LATENCY_US > session.playhead_us())
-        .filter(|(_, event)| matches!(event.what, TraceEventKind::Note(note) if note.commit().is_some()));
+        .filter(|(_, event)| matches!(event.kind, TraceEventKind::Note(note) if note.commit().is_some()));
     let answers = commits.filter_map(|(step, event)| {
         let (sim_before, sim_after) = session.after_step(step.checked_sub(1)?).zip(session.after_step(step))?;
         // A bid is acknowledged if this very step saved it, and no partition separates its bidder from the node.
@@ -138,7 +138,7 @@ fn flight(bid: Bid, node: ReplicaId, style: MessageStyle, sent_us: u64, vocabula
         lost: None,
         held: None,
         is_routine: false,
-        kind: Traffic::Quiet as usize,
+        kind: Traffic::Heartbeats as usize,
     }
 }
 

@@ -209,7 +209,7 @@ impl Narrator<'_> {
             TraceEventKind::Note(note) => note.role_change().is_some_and(|change| change.to == RoleKind::Candidate),
             _ => false,
         };
-        let (node, outcome, result_text, reason) = match sim.last_step().iter().find(|event| is_candidacy(event.what)) {
+        let (node, outcome, result_text, reason) = match sim.last_step().iter().find(|event| is_candidacy(event.kind)) {
             Some(event) if self.vocabulary >= Vocabulary::Votes => {
                 let reason = label!("story-says-timeout").into();
                 (event.replica, Outcome::AwaitVotes, label!("story-says-candidate"), reason)

@@ -64,11 +64,11 @@ impl LeaderTimeline {
         let (phrases, mut timeline) = (wording::phrases(session), Self::default());
         let leadership_end_us = |index: usize, node: ReplicaId| {
             let ends_leadership = |kind: MarkKind| matches!(kind, MarkKind::Became { .. } | MarkKind::Stopped);
-            let ending_mark = marks[index + 1..].iter().find(|mark| mark.replica == node && ends_leadership(mark.what));
+            let ending_mark = marks[index + 1..].iter().find(|mark| mark.replica == node && ends_leadership(mark.kind));
             ending_mark.map_or(end_us, |mark| mark.at_us)
         };
         for (index, mark) in marks.iter().enumerate() {
-            match mark.what {
+            match mark.kind {
                 MarkKind::Became { role: RoleKind::Leader, epoch } => {
                     let (node, row) = (mark.replica, timeline.free_row(mark.at_us));
                     let span_us = (mark.at_us, leadership_end_us(index, node));
@@ -79,7 +79,7 @@ impl LeaderTimeline {
                     let row = timeline.free_row(mark.at_us);
                     timeline.campaigns.push(Campaign { at_us: mark.at_us, term: epoch, row });
                 }
-                MarkKind::Broken => timeline.violation_us = timeline.violation_us.or(Some(mark.at_us)),
+                MarkKind::Violation => timeline.violation_us = timeline.violation_us.or(Some(mark.at_us)),
                 MarkKind::Became { .. } | MarkKind::Stopped | MarkKind::Committed { .. } | MarkKind::Fault => {}
             }
         }

@@ -103,13 +103,13 @@ impl Observation {
 /// What a node observes of one step; `None` if the step is not its own.
 fn observation(step: u64, trace: &[TraceEvent], node: ReplicaId) -> Option<Observation> {
     let node_trace = is_event_of(trace, node).then(|| observed_trace(trace, node))?;
-    let received_message = node_trace.iter().find_map(|event| match event.what {
+    let received_message = node_trace.iter().find_map(|event| match event.kind {
         TraceEventKind::Delivered { from, summary, .. } => Some((from, summary)),
         _ => None,
     });
     let is_stop = node_trace.iter().any(|event| {
         matches!(
-            event.what,
+            event.kind,
             TraceEventKind::Command(Command::Crash { .. }) | TraceEventKind::Failed(..) | TraceEventKind::Ended(_)
         )
     });

@@ -22,9 +22,9 @@ use std::rc::Rc;
 /// Fetch without an error.
 fn claimed_role(message: &MessageSummary<AnyKind>) -> Option<RoleKind> {
     Some(match (message.verdict, message.kind.rpc()?) {
-        (Verdict::Asks, "AppendEntries" | "InstallSnapshot" | "BeginQuorumEpoch")
-        | (Verdict::Granted | Verdict::Plain, "Fetch") => RoleKind::Leader,
-        (Verdict::Asks, "RequestVote" | "Vote") => RoleKind::Candidate,
+        (Verdict::Request, "AppendEntries" | "InstallSnapshot" | "BeginQuorumEpoch")
+        | (Verdict::Granted | Verdict::Acknowledged, "Fetch") => RoleKind::Leader,
+        (Verdict::Request, "RequestVote" | "Vote") => RoleKind::Candidate,
         _ => return None,
     })
 }
@@ -107,7 +107,7 @@ fn arrows(session: &Session, trace: &[TraceEvent], arrow_number: u32) -> Vec<Rc<
     let namer = MessageNamer::without_history(session);
     let arrow = |(arrow_number, event): (u32, &TraceEvent)| {
         // The times of sending and arrival place the arrow: `(0, 0)` has long arrived, and `NEVER` never does.
-        let (from, to, summary, flight_us) = match event.what {
+        let (from, to, summary, flight_us) = match event.kind {
             TraceEventKind::Delivered { from, summary, .. } => (from, event.replica, summary, (0, 0)),
             TraceEventKind::Sent { to, summary, .. } => (event.replica, to, summary, (event.at_us, NEVER)),
             _ => return None,
@@ -115,8 +115,8 @@ fn arrows(session: &Session, trace: &[TraceEvent], arrow_number: u32) -> Vec<Rc<
         let rpc = namer.name_summary((from, to, arrow_number), &summary);
         // The summary of an acknowledgement counts the entries that it confirms.
         let carries_entries = match summary.kind.rpc() {
-            Some("AppendEntries") => summary.verdict == Verdict::Asks,
-            Some("Fetch") => summary.verdict != Verdict::Asks,
+            Some("AppendEntries") => summary.verdict == Verdict::Request,
+            Some("Fetch") => summary.verdict != Verdict::Request,
             _ => false,
         };
         let entry_count = if carries_entries { summary.entries } else { 0 };
@@ -146,7 +146,7 @@ impl Picture {
     ) -> Option<Self> {
         let summary = find_flight(session.sim(), name)?.message.summary();
         let kind = TraceEventKind::Delivered { from, number: 0, summary, is_wasted: false };
-        let trace = [TraceEvent { at_us: session.playhead_us(), replica: to, what: kind }];
+        let trace = [TraceEvent { at_us: session.playhead_us(), replica: to, kind }];
         Some(Self::with_messages(session, observations, &trace, Some(from)))
     }
 
@@ -161,7 +161,7 @@ impl Picture {
         let last_message_from = |id| {
             trace
                 .iter()
-                .find_map(|event| match event.what {
+                .find_map(|event| match event.kind {
                     TraceEventKind::Delivered { from, summary, .. } if from == id => Some((summary, event.at_us)),
                     _ => None,
                 })

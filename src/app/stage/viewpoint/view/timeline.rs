@@ -57,9 +57,9 @@ pub fn own_steps(session: &Session, observations: &Observations) -> Vec<ListedSt
 /// because no single node observes them.
 pub fn own_leadership(session: &Session, node: ReplicaId) -> LeaderTimeline {
     let is_observed_by_node =
-        |mark: &&Mark| mark.replica == node && mark.step <= session.position() && mark.what != MarkKind::Broken;
+        |mark: &&Mark| mark.replica == node && mark.step <= session.position() && mark.kind != MarkKind::Violation;
     let mut marks: Vec<_> = session.marks().iter().filter(is_observed_by_node).copied().collect();
-    marks.drain(..marks.iter().rposition(|mark| mark.what == MarkKind::Stopped).unwrap_or(0));
+    marks.drain(..marks.iter().rposition(|mark| mark.kind == MarkKind::Stopped).unwrap_or(0));
     let (now_us, timeout_us) = (session.playhead_us(), session.base().protocol.longest_timeout_us());
     LeaderTimeline { known_us: now_us, ..LeaderTimeline::of_marks(session, &marks, now_us) }
         .fitted(timeout_us, now_us.saturating_add(timeout_us))

@@ -44,8 +44,8 @@ fn assert_delivery(session: &mut Session, delivery: &Delivery, url: &str) {
     assert_state(session, &delivery.before, url);
     session.step();
     assert_state(session, &delivery.actual.state, url);
-    let reply = session.last_step().iter().find_map(|event| match event.what {
-        TraceEventKind::Sent { summary, .. } if summary.verdict != Verdict::Asks => {
+    let reply = session.last_step().iter().find_map(|event| match event.kind {
+        TraceEventKind::Sent { summary, .. } if summary.verdict != Verdict::Request => {
             Some(summary.verdict != Verdict::Refused)
         }
         _ => None,

@@ -26,7 +26,7 @@ fn a_mark_agrees_with_the_message_in_the_simulator() {
                 .find(|(key, _)| arrow.flight.name == Some((key.from, key.to, key.number, key.is_copy)));
             let allowed = match flight.map(|(_, flight)| flight.message.summary().verdict) {
                 None => &[MarkKind::Lost][..],
-                Some(Verdict::Asks) => &[MarkKind::Request, MarkKind::Heartbeat, MarkKind::Entries],
+                Some(Verdict::Request) => &[MarkKind::Request, MarkKind::Heartbeat, MarkKind::Entries],
                 Some(Verdict::Refused) => &[MarkKind::No],
                 Some(_) => &[MarkKind::Yes, MarkKind::Entries],
             };

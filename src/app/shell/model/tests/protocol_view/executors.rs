@@ -31,7 +31,7 @@ fn the_comparison_counts_the_tasks_of_a_real_run_in_the_other_mode() {
     for family in Family::ALL {
         let mut session = cluster(family, 3);
         let mut run = Run::of(family).resized(3);
-        run.client.form = ExecutorMode::OnePoll;
+        run.client.mode = ExecutorMode::OnePoll;
         let (mut other, mut mirror) = (Session::from_run(run).unwrap(), Mirror::new(&session));
         for _ in 0..300 {
             session.step();
@@ -51,7 +51,7 @@ fn both_modes_reach_the_same_state_under_manual_schedules() {
     let mut mirror = None;
     random_schedules(|session, context| {
         let comparison = mirror.get_or_insert_with(|| Mirror::new(session)).compare(session).unwrap();
-        assert_ne!(comparison.executors.form, session.base().client.form, "{context}");
+        assert_ne!(comparison.executors.form, session.base().client.mode, "{context}");
         let reorders_tasks =
             session.actions().iter().any(|it| matches!(it.command, Command::RunNow { event: EventName::Task { .. } }));
         assert!(reorders_tasks || !comparison.has_diverged, "{context}");

@@ -16,7 +16,7 @@ fn the_diagram_has_the_order_of_the_events() {
         let (mut deliveries, mut sends) = (Vec::new(), Vec::new());
         session.visit_traces(first.step, last.step, &mut |step, trace| {
             for event in trace {
-                match event.what {
+                match event.kind {
                     TraceEventKind::Delivered { from, number, is_wasted: false, .. } => {
                         deliveries.push((from, event.replica, number));
                     }

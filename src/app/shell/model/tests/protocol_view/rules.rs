@@ -49,9 +49,9 @@ fn a_vote_is_rejected_exactly_if_a_check_fails() {
     let mut verdicts = [0, 0];
     random_schedules(|session, context| {
         for event in session.last_step() {
-            if let TraceEventKind::Sent { summary, .. } = event.what
+            if let TraceEventKind::Sent { summary, .. } = event.kind
                 && summary.traffic() == Traffic::Votes
-                && summary.verdict != Verdict::Asks
+                && summary.verdict != Verdict::Request
             {
                 let has_failed = Transition::last(session).unwrap().checks.iter().any(|it| it.passed == Some(false));
                 assert_eq!(has_failed, summary.verdict == Verdict::Refused, "{context}: {:?}", applied(session));

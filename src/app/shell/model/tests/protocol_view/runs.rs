@@ -31,7 +31,7 @@ pub fn bulk(session: &mut Session, action: Bulk) {
 pub fn random_schedules(mut check: impl FnMut(&Session, &str)) {
     for (family, seed) in Family::ALL.into_iter().flat_map(|family| sample(0..12_u8).map(move |seed| (family, seed))) {
         let mut run = Run::of(family).resized(3 + seed % 3).at_start(seed.into());
-        run.client.form = if seed % 2 == 0 { ExecutorMode::SeparateEvents } else { ExecutorMode::OnePoll };
+        run.client.mode = if seed % 2 == 0 { ExecutorMode::SeparateEvents } else { ExecutorMode::OnePoll };
         let mut session = Session::from_run(run).unwrap();
         let mut stream = Stream::of_link(seed.into(), ReplicaId(0), ReplicaId(1));
         let mut below = |bound: usize| scale(stream.draw(), u32::try_from(bound).unwrap()) as usize;

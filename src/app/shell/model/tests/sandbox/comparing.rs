@@ -56,7 +56,7 @@ fn check_account(original: &Session, repeated: &Session, text: &str, case: &str)
     if let Some((_, rest)) = text.split_once(" and elect node ") {
         let winner = ReplicaId(rest[..1].parse::<u8>().unwrap() - 1);
         let is_win = |what| matches!(what, MarkKind::Became { role: RoleKind::Leader, .. });
-        assert!(repeated.past_marks().iter().any(|mark| mark.replica == winner && is_win(mark.what)), "{case}: {text}");
+        assert!(repeated.past_marks().iter().any(|mark| mark.replica == winner && is_win(mark.kind)), "{case}: {text}");
         assert!(repeated.playhead_us() > original.playhead_us(), "{case}: {text}");
     }
 }

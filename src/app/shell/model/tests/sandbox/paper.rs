@@ -223,7 +223,7 @@ fn spare_nodes_start_outside_the_configuration_and_join_by_joint_consensus() {
     assert_eq!(sandbox.visit.page.view_state.overlay(), Overlay::Membership);
 
     let who = [0, 5, 6].map(ReplicaId).into_iter().collect();
-    sandbox.perform(Command::ChangeMembers { replica: ReplicaId(0), how: MemberChange::Replace, who });
+    sandbox.perform(Command::ChangeMembers { replica: ReplicaId(0), change: MemberChange::Replace, nodes: who });
     sandbox.click("Deliver all");
     assert_eq!(sandbox.sim().voters().all(), who);
 }
@@ -236,7 +236,11 @@ fn the_picture_and_the_table_have_the_same_word_for_a_node_without_a_vote() {
         (Family::KAFKA, MemberChange::Remove, "observer"),
     ] {
         let (mut sandbox, id) = (Sandbox::committed(family), ReplicaId(4));
-        sandbox.perform(Command::ChangeMembers { replica: ReplicaId(0), how, who: [id].into_iter().collect() });
+        sandbox.perform(Command::ChangeMembers {
+            replica: ReplicaId(0),
+            change: how,
+            nodes: [id].into_iter().collect(),
+        });
         sandbox.click("Deliver all");
         let nodes = &sandbox.visit.page.scene.as_ref().unwrap().nodes;
         assert_eq!(nodes.iter().find(|node| node.id == id).unwrap().state_word, word);

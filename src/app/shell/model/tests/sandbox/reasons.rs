@@ -41,11 +41,11 @@ impl Sandbox {
 }
 
 const fn read_at(node: u8) -> Command {
-    Command::Ask { replica: ReplicaId(node - 1), ask: StateMachineRequest::Read { key: 0 } }
+    Command::Ask { replica: ReplicaId(node - 1), request: StateMachineRequest::Read { key: 0 } }
 }
 
 fn change_members(how: MemberChange, node: u8) -> Command {
-    Command::ChangeMembers { replica: LEADER, how, who: ReplicaSet::only(ReplicaId(node - 1)) }
+    Command::ChangeMembers { replica: LEADER, change: how, nodes: ReplicaSet::only(ReplicaId(node - 1)) }
 }
 
 #[test]
@@ -118,7 +118,7 @@ fn a_leader_cannot_commit_without_the_acknowledgements() {
     let mut sandbox = Sandbox::elected(Family::PAPER);
     sandbox.click("Write");
     (2..=5).for_each(|follower| sandbox.deliver(1, follower));
-    sandbox.drop_messages(|verdict| verdict != Verdict::Asks);
+    sandbox.drop_messages(|verdict| verdict != Verdict::Request);
     assert_eq!(sandbox.text(), "x = 1 has reached a majority. The leader has not heard that yet.");
 }
 

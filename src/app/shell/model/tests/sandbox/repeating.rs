@@ -118,7 +118,7 @@ fn has_effect(session: &Session, blame: &Blame) -> Option<bool> {
         }
         cause::Effect::Election { node, term } | cause::Effect::StepDown { node, term } => !leads(node, term),
         cause::Effect::Timeout { node, term } => session.marks().iter().any(|mark| {
-            let MarkKind::Became { role, epoch } = mark.what else { return false };
+            let MarkKind::Became { role, epoch } = mark.kind else { return false };
             mark.step > blame.branch_step
                 && mark.replica == node
                 && (epoch > term || matches!(role, RoleKind::Prospective | RoleKind::Candidate))

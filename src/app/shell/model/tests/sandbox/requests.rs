@@ -35,7 +35,7 @@ impl Sandbox {
 
     fn change_members(&mut self, how: MemberChange, nodes: &[u8]) {
         let who: ReplicaSet = nodes.iter().map(|node| ReplicaId(node - 1)).collect();
-        self.perform(Command::ChangeMembers { replica: LEADER, how, who });
+        self.perform(Command::ChangeMembers { replica: LEADER, change: how, nodes: who });
     }
 }
 

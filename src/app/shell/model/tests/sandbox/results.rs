@@ -136,7 +136,7 @@ fn step_stops_once_at_the_heartbeat_that_a_new_fault_stops() {
 fn a_read_at_a_follower_is_told_from_its_wait_to_its_answer() {
     let mut sandbox = Sandbox::committed(Family::PAPER);
     sandbox.click("Step, Step, Deliver all");
-    sandbox.perform(Command::Ask { replica: ReplicaId(1), ask: StateMachineRequest::Read { key: 0 } });
+    sandbox.perform(Command::Ask { replica: ReplicaId(1), request: StateMachineRequest::Read { key: 0 } });
     assert_eq!(sandbox.why(), "Why does the read wait?");
     let mut headlines = vec![sandbox.stated_result()];
     for _ in 0..3 {
@@ -185,8 +185,11 @@ fn a_snapshot_stays_in_the_headline_until_the_next_move() {
 fn a_membership_change_states_the_new_majority_and_a_removed_leader_its_reason() {
     for (family, verb) in [(Family::PAPER, "stepped down"), (Family::KAFKA, "resigned")] {
         let mut sandbox = Sandbox::committed(family);
-        let remove =
-            |node| Command::ChangeMembers { replica: LEADER, how: MemberChange::Remove, who: ReplicaSet::only(node) };
+        let remove = |node| Command::ChangeMembers {
+            replica: LEADER,
+            change: MemberChange::Remove,
+            nodes: ReplicaSet::only(node),
+        };
         sandbox.perform(remove(ReplicaId(4)));
         sandbox.step_until("without node 5 was committed");
         assert_eq!(

@@ -11,7 +11,7 @@ use crate::sim::TraceEventKind;
 
 /// The node that ran a task in the last event.
 pub(super) fn active_node(session: &Session) -> Option<ReplicaId> {
-    let task = session.last_step().iter().rfind(|event| matches!(event.what, TraceEventKind::Task { .. }))?;
+    let task = session.last_step().iter().rfind(|event| matches!(event.kind, TraceEventKind::Task { .. }))?;
     Some(task.replica)
 }
 

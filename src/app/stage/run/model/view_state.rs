@@ -1,9 +1,5 @@
 //! [`ViewState`] holds what the user is looking at: the open panel, the selection, and whether the simple or the
 //! protocol view is shown.
-//!
-//! Two types describe the open panel. [`Panel`] is part of the released API, so it cannot get new variants, and the
-//! rest of the page uses [`Overlay`] instead. This file converts between them. Other programs can assign the public
-//! field `ViewState::panel`, so the open overlay has to be stored there whenever `Panel` has a variant for it.
 
 use super::ending::Ending;
 use super::live_question::LiveQuestion;
@@ -14,40 +10,6 @@ use crate::app::stage::cluster::model::actions::Selected;
 use crate::raft::ReplicaId;
 use crate::sim::EventName;
 use crate::text::GlossaryTerm;
-
-/// The content of the sidebar, or a screen that covers the page.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Panel {
-    /// No panel is open.
-    #[default]
-    Narration,
-    /// *Settings*, or a panel that has no variant of its own.
-    Menu,
-    Share,
-    /// The inspector of a node, message or other subject, with its section *More* unfolded.
-    Details(Selected),
-    NewCluster,
-    /// The state editor.
-    Situation,
-    /// *Network and clients*.
-    Network,
-    /// *Branches*.
-    Futures,
-    Safety,
-    /// *Statistics*.
-    Costs,
-    /// *What if?*, which includes *Find a violation*.
-    Hunt,
-    /// *Import logs*.
-    Trace,
-    /// *Help*.
-    Marks,
-    /// The list of lessons.
-    Lessons,
-    /// The walkthrough editor.
-    Walkthrough,
-    Membership,
-}
 
 /// What is open besides the run: a panel in the sidebar, such as *Share*, or a whole screen, such as *Help*.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -67,32 +29,13 @@ pub enum Overlay {
     Screen(Screen),
 }
 
-/// Each [`Panel`] with the [`Overlay`] that means the same. `Details` is converted separately, because it has a field.
-/// Any other overlay, such as `Disks`, is stored as [`Panel::Menu`] plus `ViewState::menu_overlay`.
-const RELEASED_PANELS: [(Panel, Overlay); 12] = [
-    (Panel::Narration, Overlay::None),
-    (Panel::Share, Overlay::Share),
-    (Panel::NewCluster, Overlay::NewCluster),
-    (Panel::Situation, Overlay::STATE_EDITOR),
-    (Panel::Network, Overlay::Network),
-    (Panel::Futures, Overlay::Branches),
-    (Panel::Hunt, Overlay::Screen(Screen::WhatIf)),
-    (Panel::Trace, Overlay::Screen(Screen::CheckLogs)),
-    (Panel::Marks, Overlay::Screen(Screen::Help)),
-    (Panel::Lessons, Overlay::Screen(Screen::Lessons)),
-    (Panel::Walkthrough, Overlay::Walkthrough),
-    (Panel::Membership, Overlay::Membership),
-];
-
 impl Overlay {
     pub const STATE_EDITOR: Self = Self::Screen(Screen::StateEditor);
-}
 
-impl Panel {
     /// Whether it is a screen that the page header opens: *What if?*, *Import logs*, *Help* or *Lessons*. The panel in
     /// the sidebar is remembered while such a screen covers it.
     const fn is_header_screen(self) -> bool {
-        matches!(self, Self::Hunt | Self::Trace | Self::Marks | Self::Lessons)
+        matches!(self, Self::Screen(Screen::WhatIf | Screen::CheckLogs | Screen::Help | Screen::Lessons))
     }
 }
 
@@ -111,8 +54,6 @@ pub enum Tab {
 pub enum ViewMsg {
     /// Selects a subject; selecting it again clears the selection.
     Select(Option<Selected>),
-    /// Opens a panel, or closes it if it is open.
-    Show(Panel),
     /// Switches between the simple and the protocol view.
     ToggleProtocolView,
     Tab(Tab),
@@ -160,7 +101,6 @@ impl Viewpoint {
 pub struct ViewState {
     /// The selected node, message or other subject, which the inspector shows.
     pub selected: Option<Selected>,
-    pub panel: Panel,
     /// Whether the protocol view is shown.
     pub is_protocol_view: bool,
     pub tab: Tab,
@@ -201,33 +141,27 @@ pub struct ViewState {
     pub(crate) live_question: Option<LiveQuestion>,
     /// The node that *Disks* is about; `None` for all nodes.
     pub(crate) disk_node: Option<ReplicaId>,
+    overlay: Overlay,
     /// Whether opening a panel has suspended playback.
     suspends_playback: bool,
-    /// The open overlay while `panel` is [`Panel::Menu`].
-    menu_overlay: Overlay,
     /// The panel that a screen is covering.
     covered_overlay: Overlay,
 }
 
 impl ViewState {
-    /// The open overlay. Programs can assign `panel`, so that field takes precedence.
-    pub(crate) fn overlay(&self) -> Overlay {
-        if let Panel::Details(subject) = self.panel {
-            return Overlay::Details(subject);
-        }
-        let panel_and_overlay = RELEASED_PANELS.iter().find(|(panel, _)| *panel == self.panel);
-        panel_and_overlay.map_or(self.menu_overlay, |&(_, overlay)| overlay)
+    pub const fn overlay(&self) -> Overlay {
+        self.overlay
     }
 
     /// Whether the user is setting up a new run, in *New cluster* or in the state editor.
     pub(crate) const fn is_setting_up(&self) -> bool {
-        matches!(self.panel, Panel::NewCluster | Panel::Situation)
+        matches!(self.overlay, Overlay::NewCluster | Overlay::STATE_EDITOR)
     }
 
     /// The subject of the inspector, whether or not *More* is unfolded.
     pub(crate) const fn subject(&self) -> Option<Selected> {
-        match (self.selected, self.panel) {
-            (Some(subject), _) | (None, Panel::Details(subject)) => Some(subject),
+        match (self.selected, self.overlay) {
+            (Some(subject), _) | (None, Overlay::Details(subject)) => Some(subject),
             _ => None,
         }
     }
@@ -246,7 +180,7 @@ impl ViewState {
     }
 
     pub(crate) fn select(&mut self, subject: Option<Selected>) {
-        if matches!(self.panel, Panel::Details(_)) {
+        if matches!(self.overlay, Overlay::Details(_)) {
             self.close();
         }
         (self.selected, self.selected_timer) = (subject, None);
@@ -258,7 +192,7 @@ impl ViewState {
         self.selected_timer = self.selected.is_none().then_some(event);
     }
 
-    /// Clears the selection. That closes the inspector, unless it is open as [`Panel::Details`].
+    /// Clears the selection. That closes the inspector, unless it is open as [`Overlay::Details`].
     pub(crate) const fn deselect(&mut self) {
         (self.selected, self.selected_timer) = (None, None);
     }
@@ -266,32 +200,32 @@ impl ViewState {
     /// The panel in the run's sidebar, even while a screen covers it. For example, if the user opens *Branches* and
     /// then *Help*, this is still *Branches*.
     pub(crate) fn run_panel(&self) -> Overlay {
-        let is_lesson_screen = matches!(self.overlay(), Overlay::Screen(Screen::Welcome | Screen::PathEnd));
-        // `Narration` means that no panel is open, but `cover` may have hidden one.
-        if self.panel.is_header_screen() || self.panel == Panel::Narration || is_lesson_screen {
+        let is_lesson_screen = matches!(self.overlay, Overlay::Screen(Screen::Welcome | Screen::PathEnd));
+        // Even if nothing is open, `cover` may have hidden a panel.
+        if self.overlay.is_header_screen() || self.overlay == Overlay::None || is_lesson_screen {
             self.covered_overlay
         } else {
-            self.overlay()
+            self.overlay
         }
     }
 
+    /// Opens an overlay, clears the selection, and remembers the panel that a screen covers.
     pub(crate) fn show(&mut self, overlay: Overlay) {
-        let panel = RELEASED_PANELS
-            .iter()
-            .find(|(_, paired_overlay)| *paired_overlay == overlay)
-            .map_or(Panel::Menu, |&(panel, _)| panel);
-        self.set_panel(if let Overlay::Details(subject) = overlay { Panel::Details(subject) } else { panel });
-        self.menu_overlay = overlay;
+        self.covered_overlay = if overlay.is_header_screen() { self.run_panel() } else { Overlay::None };
+        (self.asks_why, self.searched_term_index) = (false, None);
+        self.deselect();
+        self.overlay = overlay;
+        self.suspends_playback = overlay != Overlay::None;
     }
 
     /// Opens an overlay, or closes it if it is open.
     pub(crate) fn toggle(&mut self, overlay: Overlay) {
-        if overlay == self.overlay() { self.dismiss() } else { self.show(overlay) }
+        if overlay == self.overlay { self.dismiss() } else { self.show(overlay) }
     }
 
     /// Closes the open overlay. Closing a screen uncovers the run's panel.
     fn dismiss(&mut self) {
-        if self.panel.is_header_screen() { self.uncover() } else { self.set_panel(Panel::Narration) }
+        if self.overlay.is_header_screen() { self.uncover() } else { self.show(Overlay::None) }
     }
 
     /// Hides the run's panel until [`uncover`](Self::uncover), for a screen that is not an overlay.
@@ -305,21 +239,10 @@ impl ViewState {
         self.show(self.run_panel());
     }
 
-    /// Opens a panel, clears the selection, and remembers the panel that a screen covers.
-    fn set_panel(&mut self, panel: Panel) {
-        self.covered_overlay = if panel.is_header_screen() { self.run_panel() } else { Overlay::None };
-        (self.asks_why, self.searched_term_index) = (false, None);
-        self.deselect();
-        (self.panel, self.menu_overlay) = (panel, Overlay::None);
-        self.suspends_playback = panel != Panel::Narration;
-    }
-
     pub fn update(&mut self, msg: ViewMsg) {
         match msg {
             ViewMsg::Select(selected) => self.select(if self.selected == selected { None } else { selected }),
             ViewMsg::AskWhy => self.asks_why = true,
-            ViewMsg::Show(panel) if panel != self.panel => self.set_panel(panel),
-            ViewMsg::Show(_) => self.dismiss(),
             ViewMsg::ToggleProtocolView => {
                 self.deselect();
                 self.is_protocol_view = !self.is_protocol_view;
@@ -345,18 +268,15 @@ impl ViewState {
         self.deselect();
         self.suspends_playback = false;
         self.covered_overlay = Overlay::None;
-        if !matches!(
-            self.panel,
-            Panel::Details(_) | Panel::Network | Panel::Membership | Panel::Futures | Panel::Safety | Panel::Costs
-        ) {
-            self.panel = Panel::Narration;
+        if !matches!(self.overlay, Overlay::Details(_) | Overlay::Network | Overlay::Membership | Overlay::Branches) {
+            self.overlay = Overlay::None;
         }
     }
 
     /// Closes the panel and the inspector.
     pub const fn close(&mut self) {
         self.release_playback();
-        self.panel = Panel::Narration;
+        self.overlay = Overlay::None;
     }
 }
 
@@ -365,16 +285,17 @@ mod tests {
     use super::*;
 
     #[test]
-    fn an_overlay_without_a_panel_variant_opens_and_closes() {
+    fn an_overlay_suspends_playback_until_it_closes() {
         let mut view_state = ViewState::default();
         view_state.show(Overlay::Disks);
         assert_eq!((view_state.overlay(), view_state.suspends_playback()), (Overlay::Disks, true));
-        view_state.update(ViewMsg::Show(Panel::Menu));
+        view_state.toggle(Overlay::Disks);
         assert_eq!(view_state.overlay(), Overlay::None);
         view_state.show(Overlay::Disks);
         view_state.release_playback();
         assert_eq!(view_state.overlay(), Overlay::None);
         view_state.show(Overlay::Branches);
-        assert_eq!((view_state.panel, view_state.overlay()), (Panel::Futures, Overlay::Branches));
+        view_state.release_playback();
+        assert_eq!((view_state.overlay(), view_state.suspends_playback()), (Overlay::Branches, false));
     }
 }

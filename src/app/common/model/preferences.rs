@@ -13,24 +13,12 @@ pub enum SystemOverride {
     No,
 }
 
-/// A change to the display preferences.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum PreferencesMsg {
-    /// Cycles through system, dark and light.
-    NextTheme,
-    /// Cycles through system, off and on.
-    NextMotion,
-    /// Selects the protocol view or the simple view.
-    ProtocolView(bool),
-    /// Turns presentation mode on or off.
-    Presentation(bool),
-}
-
-/// A value that was selected in *Settings*.
+/// The new value of one preference.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Preference {
     DarkTheme(SystemOverride),
     ReducedMotion(SystemOverride),
+    ProtocolView(bool),
     Presentation(bool),
 }
 
@@ -48,14 +36,6 @@ pub struct Preferences {
 
 impl SystemOverride {
     const ALL: [Self; 3] = [Self::System, Self::Yes, Self::No];
-
-    const fn next(self) -> Self {
-        match self {
-            Self::System => Self::Yes,
-            Self::Yes => Self::No,
-            Self::No => Self::System,
-        }
-    }
 
     fn stored_code(self) -> String {
         (self as u8).to_string()
@@ -89,21 +69,21 @@ pub(crate) fn preview_release_preferences(environment: &dyn PageEnvironment) -> 
     let shows_protocol_view =
         field(2).is_some_and(|hidden_panels| hidden_panels & LOGS_AND_TIME_PANELS != LOGS_AND_TIME_PANELS);
     let hidden = (0..TRAFFIC_CATEGORIES).filter(|kind| field(5).is_some_and(|bits| bits >> kind & 1 == 1));
-    let choices = Preferences {
+    let preferences = Preferences {
         is_dark: override_at(0),
         reduces_motion: override_at(1),
         is_protocol_view: shows_protocol_view,
         ..Preferences::default()
     };
-    Some((choices, hidden.fold(TrafficKinds::default(), TrafficKinds::toggled)))
+    Some((preferences, hidden.fold(TrafficKinds::default(), TrafficKinds::toggled)))
 }
 
 impl Preferences {
     /// The stored preferences, or the defaults.
     #[must_use]
     pub fn load(environment: &dyn PageEnvironment) -> Self {
-        if let Some((choices, _)) = preview_release_preferences(environment) {
-            return choices;
+        if let Some((preferences, _)) = preview_release_preferences(environment) {
+            return preferences;
         }
         let stored_text = environment.read(Slot::Choices).unwrap_or_default();
         let mut overrides = stored_text
@@ -115,20 +95,11 @@ impl Preferences {
     }
 
     /// Applies a change and stores the result.
-    pub fn update(&mut self, msg: PreferencesMsg, environment: &mut dyn PageEnvironment) {
-        match msg {
-            PreferencesMsg::NextTheme => self.is_dark = self.is_dark.next(),
-            PreferencesMsg::NextMotion => self.reduces_motion = self.reduces_motion.next(),
-            PreferencesMsg::ProtocolView(shows_protocol_view) => self.is_protocol_view = shows_protocol_view,
-            PreferencesMsg::Presentation(is_presenting) => self.is_presenting = is_presenting,
-        }
-        self.store(environment);
-    }
-
-    pub(crate) fn set_preference(&mut self, preference: Preference, environment: &mut dyn PageEnvironment) {
+    pub fn set(&mut self, preference: Preference, environment: &mut dyn PageEnvironment) {
         match preference {
             Preference::DarkTheme(system_override) => self.is_dark = system_override,
             Preference::ReducedMotion(system_override) => self.reduces_motion = system_override,
+            Preference::ProtocolView(is_on) => self.is_protocol_view = is_on,
             Preference::Presentation(is_on) => self.is_presenting = is_on,
         }
         self.store(environment);

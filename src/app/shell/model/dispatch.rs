@@ -85,8 +85,7 @@ impl Page {
             PageMsg::WhatIf(msg) => jobs::update_what_if(self, msg, environment),
             PageMsg::FindViolation(msg) => jobs::update_violation_search(self, msg, environment),
             PageMsg::CheckLogs(msg) => self.update_logs(msg, environment),
-            PageMsg::Preferences(msg) => self.preferences.update(msg, environment),
-            PageMsg::SetPreference(preference) => self.preferences.set_preference(preference, environment),
+            PageMsg::SetPreference(preference) => self.preferences.set(preference, environment),
             PageMsg::StartRecording(first_event, last_event) => {
                 // Skip the rest of a lesson's narrated playback, which would go on beyond the recorded range.
                 self.apply_all(self.lesson_player.unfinished_passage().map(|_| Effect::SkipBeats), environment);

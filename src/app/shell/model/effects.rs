@@ -6,8 +6,7 @@ use super::page::Page;
 use super::worker::jobs;
 use crate::app::common::model::environment::PageEnvironment;
 use crate::app::common::model::fields::Fields;
-use crate::app::common::model::preferences::PreferencesMsg;
-use crate::app::stage::cluster::model::actions::commands;
+use crate::app::common::model::preferences::Preference;
 use crate::app::stage::election::model::{ElectionInput, restart};
 use crate::app::stage::playback::model::player::PlaybackMsg;
 use crate::app::stage::playback::model::round::Round;
@@ -45,8 +44,7 @@ impl Page {
             return self.apply_move(election_move, environment);
         }
         // After an action on the run, Ctrl+Z undoes that action, even if the walkthrough editor is open.
-        self.documents.undo_targets_run |=
-            matches!(effect, Effect::Perform(_) | Effect::PerformExactly(_) | Effect::Toolbar(_));
+        self.documents.undo_targets_run |= matches!(effect, Effect::Perform(_) | Effect::Toolbar(_));
         let is_protocol_view = self.view_state.is_protocol_view;
         match effect {
             // While an imported log is open, the playback buttons move through it instead of the run.
@@ -95,12 +93,6 @@ impl Page {
             Effect::EndWalkthrough => self.control().end_walkthrough(),
             Effect::PlayBranch { from, session, name } => self.control().play_branch(from, *session, name, environment),
             Effect::Act(action) => self.apply(Effect::perform(self.context().commands(action, 0)), environment),
-            Effect::ActExactly(action) => {
-                let Some(session) = self.session() else { return };
-                let actions = commands(session, action).into_iter().map(Into::into).collect();
-                self.apply(Effect::PerformExactly(actions), environment);
-            }
-            Effect::PerformExactly(actions) => self.control().perform_exactly(&actions, environment),
             Effect::Toolbar(msg) => self.control().update_toolbar(msg, environment),
             Effect::Perform(actions) => self.control().perform_actions(actions, environment),
             Effect::Schedule(at_us) => self.schedule_at_us = at_us,
@@ -141,8 +133,7 @@ impl Page {
                     && self.imported_logs.is_none();
                 self.view_state.update(msg);
                 if changes_preference {
-                    self.preferences
-                        .update(PreferencesMsg::ProtocolView(self.view_state.is_protocol_view), environment);
+                    self.preferences.set(Preference::ProtocolView(self.view_state.is_protocol_view), environment);
                 }
             }
             Effect::Show(overlay) => self.view_state.show(overlay),

@@ -1,7 +1,7 @@
 //! The messages of the simulator. Each is an effect, a feature's own message, or an event of the browser.
 
 use super::places::NavigationMsg;
-use crate::app::common::model::preferences::{Preference, PreferencesMsg};
+use crate::app::common::model::preferences::Preference;
 use crate::app::panels::disks::model::DiskOperation;
 use crate::app::panels::documents::model::history::Direction;
 use crate::app::panels::documents::model::state::DocumentMsg;
@@ -57,9 +57,6 @@ pub enum PageMsg {
     WhatIf(WhatIfMsg),
     FindViolation(FindViolationMsg),
     CheckLogs(CheckLogsMsg),
-    /// Changes a display preference.
-    Preferences(PreferencesMsg),
-    /// Sets a preference to the value that the user selected in *Settings*.
     SetPreference(Preference),
     /// Starts recording a video from the first to the last of these events.
     StartRecording(u64, u64),
@@ -106,7 +103,6 @@ impl PageMsg {
             Self::Tick(_)
             | Self::Navigate(_)
             | Self::CheckLogs(_)
-            | Self::Preferences(_)
             | Self::SetPreference(_)
             | Self::StopRecording
             | Self::WorkerReport(..)

@@ -4,7 +4,7 @@ use super::message::PageMsg;
 use super::page::Page;
 use super::places::{NavigationMsg, Place};
 use crate::app::common::model::next_step::NextStep;
-use crate::app::common::model::preferences::PreferencesMsg;
+use crate::app::common::model::preferences::Preference;
 use crate::app::common::model::route::{Screen, Subject};
 use crate::app::panels::documents::model::history::Direction;
 use crate::app::places::check_logs::model::state::CheckLogsMsg;
@@ -129,7 +129,7 @@ pub fn shortcut(page: &Page, shortcut: Shortcut) -> Option<PageMsg> {
             Effect::CloseLiveQuestion.into()
         }
         Shortcut::Escape if page.view_state.overlay() == Overlay::None && page.preferences.is_presenting => {
-            PageMsg::Preferences(PreferencesMsg::Presentation(false))
+            PageMsg::SetPreference(Preference::Presentation(false))
         }
         Shortcut::Escape => Effect::Toggle(page.view_state.overlay()).into(),
     })

@@ -77,8 +77,7 @@ impl ElectionInput {
         Some(match *effect {
             Effect::View(ViewMsg::Select(Some(Selected::Node(node)))) => Self::Act(ClusterAction::TimeOut(node)),
             Effect::View(ViewMsg::Select(Some(Selected::Message(message))))
-            | Effect::Act(ClusterAction::Deliver(message))
-            | Effect::ActExactly(ClusterAction::Deliver(message)) => deliver(message),
+            | Effect::Act(ClusterAction::Deliver(message)) => deliver(message),
             Effect::Branches(BranchMsg::Redo) if has_future && session.to_redo().is_none() => Self::GoTo(position + 1),
             Effect::Playback(PlaybackMsg::Step { .. }) if has_future => Self::GoTo(position + 1),
             Effect::Playback(PlaybackMsg::Step { .. }) => {

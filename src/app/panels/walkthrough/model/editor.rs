@@ -33,8 +33,6 @@ pub enum AuthorMsg {
     Swap(usize, usize),
     Delete(usize),
     DeleteDraft,
-    /// Reverts the last edit.
-    Undo,
     Preview,
 }
 

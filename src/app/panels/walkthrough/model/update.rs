@@ -90,9 +90,6 @@ impl Author {
                 self.selected_chapter = None;
             }
             AuthorMsg::DeleteDraft => draft = Walkthrough::default(),
-            AuthorMsg::Undo => {
-                return self.edit_document(&DocumentMsg::UndoOrRedo(Direction::Undo), run, lessons, environment);
-            }
             AuthorMsg::Preview if draft.link().is_ok() => {
                 effects.push(Effect::PlayWalkthrough(Box::new(draft.clone())));
             }

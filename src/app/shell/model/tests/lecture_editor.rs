@@ -2,6 +2,8 @@
 
 use super::lessons::LESSONS;
 use super::tab::{BrowserTab, run_link};
+use crate::app::panels::documents::model::history::Direction;
+use crate::app::panels::documents::model::state::DocumentMsg;
 use crate::app::panels::walkthrough::model::chapters::{ChapterMsg, played_step_count};
 use crate::app::panels::walkthrough::model::editor::AuthorMsg;
 use crate::app::panels::walkthrough::model::lessons::includable_lessons;
@@ -46,7 +48,7 @@ fn one_chapter_of_an_included_lesson_is_deleted_and_restored() {
     tab.send(PageMsg::IncludedChapter(ChapterMsg::Delete));
     assert_eq!(ranges(&tab), [None, Some([2, 2]), Some([4, 5])]);
     assert_eq!((tab.page().author.selected, tab.page().author.selected_chapter), (2, Some(4)));
-    tab.send(PageMsg::Walkthrough(AuthorMsg::Undo));
+    tab.send(PageMsg::Document(DocumentMsg::UndoOrRedo(Direction::Undo)));
     assert_eq!(ranges(&tab), [None, Some([2, 5])]);
 }
 

@@ -85,10 +85,6 @@ pub enum Effect {
     Toolbar(ToolbarMsg),
     /// Performs actions as one undoable edit.
     Perform(Vec<Command>),
-    /// A program's `Act`, which has no [side effects](super::side_effects).
-    ActExactly(ClusterAction),
-    /// A program's `Perform`, which has none either.
-    PerformExactly(Vec<Command>),
     /// Schedules the next action for this virtual time, in microseconds.
     Schedule(Option<u64>),
     Unschedule(Plan),

@@ -1,5 +1,5 @@
 use super::*;
-use crate::app::stage::cluster::model::actions::ClusterAction;
+use crate::app::stage::cluster::model::actions::{ClusterAction, commands};
 use crate::app::stage::cluster::view::walls::Wall;
 use crate::raft::ReplicaSet;
 
@@ -34,11 +34,14 @@ fn healing_clears_the_crosses_for_good() {
 }
 
 #[test]
-fn a_programs_partition_lets_earlier_messages_through_and_the_page_says_so() {
+fn a_bare_partition_lets_earlier_messages_through_and_the_page_says_so() {
     let isolate = ClusterAction::Partition { nodes: ReplicaSet::only(ReplicaId(0)), with_client: false };
     let mut sandbox = Sandbox::elected(Family::PAPER);
     sandbox.click("Write");
-    sandbox.visit.send(Effect::ActExactly(isolate));
+    // A scenario file can contain the partition without the drops that the page adds.
+    let session = sandbox.visit.page.runs.session_mut().unwrap();
+    session.perform_all(&commands(session, isolate)).unwrap();
+    sandbox.visit.page.refresh_text();
     assert_eq!(sandbox.crossing_count(), 4);
     let scene = sandbox.visit.page.scene.as_ref().unwrap();
     assert!(scene.flights.iter().all(|flight| Wall::crossed_by(flight, scene) == Some(Wall::Partition)));

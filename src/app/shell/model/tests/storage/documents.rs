@@ -1,6 +1,7 @@
 //! Walkthroughs and state tables: drafts, links and files.
 
 use crate::app::common::model::test_storage::Origin;
+use crate::app::panels::documents::model::history::Direction;
 use crate::app::panels::documents::model::state::DocumentMsg;
 use crate::app::panels::state_editor::model::form::EditorMsg;
 use crate::app::panels::walkthrough::model::editor::AuthorMsg;
@@ -68,7 +69,7 @@ fn exceeding_a_limit_keeps_the_draft() {
     assert!(matches!(tab.page.notice, Some(Notice::Failed(_))));
     assert!(draft.link().unwrap_err().to_string().contains("steps[49]: a text has 2001 characters"));
     tab.send(PageMsg::Walkthrough(AuthorMsg::DeleteDraft));
-    tab.send(PageMsg::Walkthrough(AuthorMsg::Undo));
+    tab.send(PageMsg::Document(DocumentMsg::UndoOrRedo(Direction::Undo)));
     tab.paste(&draft.to_file()[..100]);
     assert!(matches!(tab.page.notice, Some(Notice::CannotOpen(_))));
     tab.reload();

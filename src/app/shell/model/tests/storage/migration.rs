@@ -1,6 +1,6 @@
 //! Data stored by other versions.
 
-use crate::app::common::model::preferences::{PreferencesMsg, SystemOverride};
+use crate::app::common::model::preferences::{Preference, SystemOverride};
 use crate::app::common::model::test_storage::Origin;
 use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::model::tests::Visit;
@@ -80,7 +80,7 @@ fn preview_preferences_apply_until_they_are_changed() {
         (SystemOverride::Yes, SystemOverride::No, true)
     );
     assert!(tab.page.view_state.hidden_traffic.has(4) && !tab.page.view_state.hidden_traffic.has(0));
-    tab.send(PageMsg::Preferences(PreferencesMsg::NextTheme));
+    tab.send(PageMsg::SetPreference(Preference::DarkTheme(SystemOverride::No)));
     tab.reload();
     assert_eq!(
         (tab.page.preferences.is_dark, tab.page.preferences.reduces_motion),

@@ -86,7 +86,7 @@ fn deleting_a_draft_twice_can_be_undone() {
     (0..2).for_each(|_| tab.document(DocumentMsg::Delete));
     assert_eq!(tab.drafts("walkthrough"), []);
     tab.reload();
-    tab.author(AuthorMsg::Undo);
+    tab.document(DocumentMsg::UndoOrRedo(Direction::Undo));
     assert_eq!((tab.notes(), tab.drafts("walkthrough")), (vec!["one", "two"], stored));
 }
 

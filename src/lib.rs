@@ -40,9 +40,7 @@ pub mod reports {
     pub use crate::app::panels::events::view::{pending::pending, preview::previews, rows::next_events};
     pub use crate::app::panels::inspector::model::details::details;
     pub use crate::app::panels::inspector::view::{event as inspector, fields};
-    pub use crate::app::panels::new_cluster::model::settings::{
-        Kind as FieldKind, fields as settings_fields, protected_property,
-    };
+    pub use crate::app::panels::new_cluster::model::settings::{Kind as FieldKind, fields as settings_fields};
     pub use crate::app::panels::outcomes::view::{Forecast, Outlook, election_forecasts, entry_forecasts, outlooks};
     pub use crate::app::panels::outcomes::view::{cards::cards as outcome_cards, report::outcomes};
     pub use crate::app::panels::rules::view::{AppliedRule, applied_rules, wording as rule_wording};

@@ -3,9 +3,9 @@
 //! A random search misses the rare schedules, such as Figure 8 with a joining node. These tests replay the known ones.
 
 use crate::seeds::{is_quick, sample};
+use raftwerk::explain::protected_property;
 use raftwerk::raft::classic::{ClassicSettings, Reads};
 use raftwerk::raft::{ExecutorMode, Family, Impact, ProtocolSettings, Quorum, ReplicaId, ReplicaSet, Variant};
-use raftwerk::reports::protected_property;
 use raftwerk::scenario::Run;
 use raftwerk::session::Session;
 use raftwerk::sim::Placed;

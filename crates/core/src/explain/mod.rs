@@ -18,6 +18,7 @@ mod entry;
 mod moment;
 #[doc(hidden)]
 pub mod pause;
+mod protection;
 mod reason;
 #[doc(hidden)]
 pub mod slow_work;
@@ -40,6 +41,7 @@ pub use entry::{commit_status, copies, entry_at, entry_on, holders, is_supersede
 #[doc(hidden)]
 pub use moment::majority_headline;
 pub use moment::{Change, Headline, Write, change, headline};
+pub use protection::protected_property;
 pub use reason::{Reason, reason};
 pub(crate) use trial::rejects_until_timer_fires;
 

@@ -6,8 +6,8 @@ pub mod raft;
 
 use crate::plain::uncompressed_link;
 use crate::play::Play;
+use raftwerk::explain::protected_property;
 use raftwerk::raft::{Impact, ProtocolSettings, Variant};
-use raftwerk::reports::protected_property;
 use raftwerk::reports::wording::language;
 use raftwerk::scenario::Run;
 use raftwerk::session::Session;

@@ -8,7 +8,7 @@ use crate::raft::classic::{Backtracking, Reads, WhenRefused};
 use crate::raft::kraft::{Bootstrap, VoterSource};
 use crate::raft::{ExecutorMode, Family, ProtocolSettings, ReplicaSet};
 use crate::scenario::{Code, InputError, Run};
-use crate::sim::{LinkConditions, Property};
+use crate::sim::LinkConditions;
 
 /// A field of the form.
 pub struct Field {
@@ -281,23 +281,6 @@ pub const fn counterexamples_path(family: Family) -> &'static str {
         Family::KRaft => "lessons/rules/kraft.json",
         Family::Classic => "lessons/rules/raft.json",
     }
-}
-
-/// The safety property that a rule protects, given the rule's name in scenario files. `None` if disabling the rule
-/// affects only liveness.
-#[must_use]
-pub fn protected_property(rule: &str) -> Option<Property> {
-    Some(match rule {
-        "one_vote" | "vote_on_disk" | "joint" => Property::ElectionSafety,
-        "check_prev" => Property::LogMatching,
-        "sessions_in_snapshot" => Property::StateMachineSafety,
-        "own_epoch" => Property::LeaderHighWatermark,
-        "run_once" => Property::ExactlyOnce,
-        "pre_vote_lease" | "catch_up" | "transfer_when_caught_up" => return None,
-        "round_for_reads" | "own_entry_for_reads" => Property::LinearizableReads,
-        lease if lease.starts_with("lease") => Property::LinearizableReads,
-        _ => Property::LeaderCompleteness,
-    })
 }
 
 /// The largest cluster the form offers.

@@ -6,8 +6,8 @@
 
 use super::catalogue::changes_by_topic;
 use crate::app::common::model::route::Parameters;
-use crate::app::panels::new_cluster::model::settings::protected_property;
 use crate::experiment::{Design, Measure, Preset, QuorumSizes, Setting};
+use crate::explain::protected_property;
 use crate::hunt::{RandomSearch, SearchCriteria};
 use crate::raft::{Family, Impact, QUORUM, Quorum, Variant};
 use crate::scenario::{InputError, Run};

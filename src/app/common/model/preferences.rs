@@ -1,8 +1,10 @@
 //! Display preferences. They are stored in the browser; an unreadable value falls back to its default.
 
-use crate::app::common::model::environment::{PageEnvironment, Slot};
+use crate::app::common::model::environment::PageEnvironment;
 use crate::app::common::view::message_filter::TrafficKinds;
 use crate::raft::TRAFFIC_CATEGORIES;
+
+const PREFERENCES_KEY: &str = "choices.1";
 
 /// A preference that can override the system setting.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -58,7 +60,7 @@ impl SystemOverride {
 /// The old format is six numbers: theme, motion, hidden panels, two panel sizes (which are ignored) and hidden kinds.
 pub(crate) fn preview_release_preferences(environment: &dyn PageEnvironment) -> Option<(Preferences, TrafficKinds)> {
     const LOGS_AND_TIME_PANELS: u8 = 0b110;
-    let text = environment.item("page.0").filter(|_| environment.read(Slot::Choices).is_none())?;
+    let text = environment.item("page.0").filter(|_| environment.item(PREFERENCES_KEY).is_none())?;
     let field = |index| text.split(' ').nth(index).and_then(|field| field.parse::<u8>().ok());
     let override_at = |index| match field(index) {
         Some(1) => SystemOverride::No,
@@ -85,7 +87,7 @@ impl Preferences {
         if let Some((preferences, _)) = preview_release_preferences(environment) {
             return preferences;
         }
-        let stored_text = environment.read(Slot::Choices).unwrap_or_default();
+        let stored_text = environment.item(PREFERENCES_KEY).unwrap_or_default();
         let mut overrides = stored_text
             .split(' ')
             .map(|code| SystemOverride::ALL.into_iter().find(|system_override| system_override.stored_code() == code));
@@ -109,6 +111,6 @@ impl Preferences {
     fn store(self, environment: &mut dyn PageEnvironment) {
         let protocol_view = if self.is_protocol_view { SystemOverride::Yes } else { SystemOverride::No };
         let codes = [self.is_dark, self.reduces_motion, protocol_view].map(SystemOverride::stored_code);
-        environment.write(Slot::Choices, &codes.join(" "));
+        environment.set_item(PREFERENCES_KEY, Some(&codes.join(" ")));
     }
 }

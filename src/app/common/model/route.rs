@@ -311,6 +311,25 @@ impl Route {
         Self { other_parameters: self.other_parameters.clone(), ..subject.into() }
     }
 
+    /// Removes the lesson and the link, because another run is now shown. The visitor's own parameters stay.
+    pub fn clear(&mut self) {
+        *self = self.to_subject(Subject::Sandbox);
+    }
+
+    pub fn has_parameter(&self, name: &str) -> bool {
+        self.query().get(name).is_some()
+    }
+
+    /// The fragment with its `#`, as in the browser's `location.hash`; empty if there is none.
+    pub fn hash(&self) -> String {
+        if self.fragment.is_empty() { String::new() } else { format!("#{}", self.fragment) }
+    }
+
+    /// Sets the fragment, which may be given with its `#`.
+    pub fn set_fragment(&mut self, fragment: &str) {
+        fragment.trim_start_matches('#').clone_into(&mut self.fragment);
+    }
+
     /// The route to another lesson. If answers are hidden for a class, they stay hidden.
     #[must_use]
     pub fn to_lesson(&self, name: &str) -> Self {

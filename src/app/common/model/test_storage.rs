@@ -1,7 +1,7 @@
 //! The environment of the page in tests. Clones share their content, as the tabs of a browser do.
 
-use super::environment::{PageEnvironment, Slot};
-use crate::lesson::LessonStart;
+use super::environment::PageEnvironment;
+use super::log_import::{Imported, LogRequest};
 use std::cell::RefCell;
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -25,25 +25,18 @@ pub struct Storage {
     /// The longest value that `session` accepts.
     pub tab_item_max: Option<usize>,
     pub date_ms: Option<f64>,
-    pub fragment: String,
-    pub lesson: Option<(String, LessonStart)>,
     /// The user's answer to a confirmation, and how many there have been.
     pub consents: bool,
     pub confirmations: usize,
 }
 
 impl PageEnvironment for Storage {
-    /// Slots have the same keys as in the browser, such as `run.1`.
-    fn read(&self, slot: Slot) -> Option<String> {
-        self.item(&format!("{slot:?}.1").to_lowercase())
-    }
-
-    fn write(&mut self, slot: Slot, text: &str) -> bool {
-        self.set_item(&format!("{slot:?}.1").to_lowercase(), Some(text))
-    }
-
     fn items(&self) -> Vec<(String, String)> {
         self.local.borrow().clone().into_iter().collect()
+    }
+
+    fn item(&self, key: &str) -> Option<String> {
+        self.local.borrow().get(key).cloned()
     }
 
     fn set_item(&mut self, key: &str, value: Option<&str>) -> bool {
@@ -70,36 +63,29 @@ impl PageEnvironment for Storage {
         self.date_ms
     }
 
-    fn fragment(&self) -> String {
-        self.fragment.clone()
-    }
-
     fn confirm(&mut self, _: &str) -> bool {
         self.confirmations += 1;
         self.consents
     }
 
-    fn has_parameter(&self, name: &str) -> bool {
-        ["lesson", "chapter"].contains(&name) && self.lesson.is_some()
-    }
-
-    fn set_lesson_address(&mut self, lesson: Option<(&str, LessonStart)>) {
-        self.lesson = lesson.map(|(name, start)| (name.into(), start));
-    }
-
     /// Records the task instead of sending it to the web worker.
-    fn hunt(&mut self, worker_task: &str) {
+    fn send_worker_task(&mut self, worker_task: &str) {
         self.worker_task.replace(worker_task.into());
+    }
+
+    fn import_logs(&mut self, request: LogRequest<'_>) -> Option<Imported> {
+        let LogRequest::Read { text, patterns } = request else { return None };
+        Some(Imported::from_text(text, patterns))
+    }
+
+    fn random_seed(&mut self) -> u64 {
+        0
     }
 
     fn answer_host(&mut self, answer: &str) {
         self.host_answers.push(answer.into());
     }
 
-    fn clear_address(&mut self) {
-        (self.fragment, self.lesson) = (String::new(), None);
-    }
-
     /// Tests have no crash screen to hand the run to.
-    fn hand_over(&mut self, _: &str) {}
+    fn set_run_for_crash_screen(&mut self, _: &str) {}
 }

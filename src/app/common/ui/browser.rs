@@ -1,7 +1,7 @@
 //! Access to the browser: storage, URL parameters, focus, media queries and downloads of the page's files.
 
 use super::bridge::Bridge;
-use crate::app::common::model::environment::{PageEnvironment, Slot};
+use crate::app::common::model::environment::PageEnvironment;
 use crate::app::common::model::log_import::{Imported, LogRequest};
 use crate::app::common::model::route::Route;
 use gloo_events::{EventListener, EventListenerOptions};
@@ -17,16 +17,6 @@ pub struct Browser;
 
 const KEY_PREFIX: &str = "raftwerk.";
 
-/// The storage key of the current run, the earlier runs, the display preferences or the finished lessons.
-const fn slot_key(slot: Slot) -> &'static str {
-    match slot {
-        Slot::Run => "run.1",
-        Slot::Earlier => "earlier.1",
-        Slot::Choices => "choices.1",
-        Slot::Lessons => "lessons.1",
-    }
-}
-
 /// An embed uses no storage: its run would be mixed up with the visitor's own.
 fn storage(storage_area: fn(&Window) -> Result<Option<Storage>, JsValue>) -> Option<Storage> {
     if is_embedded() { None } else { storage_area(&window()).ok()? }
@@ -35,14 +25,6 @@ fn storage(storage_area: fn(&Window) -> Result<Option<Storage>, JsValue>) -> Opt
 impl PageEnvironment for Browser {
     fn answer_host(&mut self, answer: &str) {
         Bridge::HostResponse.send(answer);
-    }
-
-    fn read(&self, slot: Slot) -> Option<String> {
-        self.item(slot_key(slot))
-    }
-
-    fn write(&mut self, slot: Slot, text: &str) -> bool {
-        self.set_item(slot_key(slot), Some(text))
     }
 
     fn items(&self) -> Vec<(String, String)> {
@@ -87,11 +69,7 @@ impl PageEnvironment for Browser {
         window().confirm_with_message(question).unwrap_or(false)
     }
 
-    /// Does nothing, because the URL is rewritten from the model's route.
-    fn clear_address(&mut self) {}
-
-    /// Sends the web worker a long task, such as a search for a violation.
-    fn hunt(&mut self, task: &str) {
+    fn send_worker_task(&mut self, task: &str) {
         Bridge::WorkerTask.send(task);
     }
 
@@ -100,8 +78,7 @@ impl PageEnvironment for Browser {
         None
     }
 
-    /// Passes the run's link fragment to the crash screen, so that a panic does not lose the run.
-    fn hand_over(&mut self, fragment: &str) {
+    fn set_run_for_crash_screen(&mut self, fragment: &str) {
         Bridge::RunForCrashScreen.send(fragment);
     }
 }

@@ -78,7 +78,7 @@ impl OutcomeSampling {
         match session.filter(|session| !self.is_worker_blocked && session.position() <= EVENTS_MAX) {
             Some(session) if Some(moment_key(session)) != self.requested_moment => {
                 // `hunt` posts a task to the web worker.
-                environment.hunt(&Task::new(&session.run(), Job::Shares).to_json());
+                environment.send_worker_task(&Task::new(&session.run(), Job::Shares).to_json());
                 (self.requested_moment, self.shares) = (Some(moment_key(session)), None);
             }
             // An unanswered request is forgotten, so that it is made again when the shares are next wanted.

@@ -168,7 +168,7 @@ impl Page {
         lessons::save(self, environment);
         self.save_open_document(environment);
         self.save_log_flag(environment);
-        self.navigation.fragment = environment.fragment();
+        self.navigation.fragment = self.runs.route.hash();
     }
 
     /// Resets the forms of a panel that was closed. A panel that is only covered keeps them.

@@ -56,7 +56,7 @@ impl Page {
         self.clear_stage(environment);
         self.runs.visit(first_session);
         if source != Source::Address {
-            environment.clear_address();
+            self.runs.route.clear();
         }
         match document {
             Document::Walkthrough(draft) if draft.check_text().is_err() => self.edit_walkthrough(
@@ -121,7 +121,7 @@ impl Page {
         let effects = edit(&mut author, self.context(), &self.lesson_tracker.lessons, environment);
         (self.author, self.notice, self.documents.undo_targets_run) = (author, None, false);
         self.apply_all(effects, environment);
-        self.clear_link_if_edited(EditorKind::Walkthrough, environment);
+        self.clear_link_if_edited(EditorKind::Walkthrough);
     }
 
     pub(super) fn edit_table(&mut self, msg: StateEditorMsg, environment: &mut dyn PageEnvironment) {
@@ -131,7 +131,7 @@ impl Page {
         self.apply_all(effects, environment);
         if self.active_editor().is_some() {
             self.editor = self.state_editor.refresh_editor();
-            self.clear_link_if_edited(EditorKind::Table, environment);
+            self.clear_link_if_edited(EditorKind::Table);
         } else if let Some(started_session) = self.runs.session().filter(|_| self.runs.warning().is_none()) {
             // The editor has closed, and a run has started from its table. That table stays among the drafts, and the
             // editor will next open with the state of the new run.
@@ -210,8 +210,8 @@ impl Page {
             ..OpenDocument::default()
         };
         if open_document.editor.is_some() || open_document.playing.is_some() {
-            open_document.fragment = environment.fragment();
-            let linked_lesson = self.lesson_player.latest().filter(|_| environment.has_parameter("lesson"));
+            open_document.fragment = self.runs.route.hash();
+            let linked_lesson = self.lesson_player.latest().filter(|_| self.runs.route.has_parameter("lesson"));
             open_document.lesson = linked_lesson.map(|course| course.name().to_owned());
             // A run that is neither saved nor named in the URL can be restored only from the editor's selected step.
             open_document.shows_step = open_document.editor == Some(EditorKind::Walkthrough)
@@ -234,33 +234,27 @@ impl Page {
         self.author.selected_chapter = open_document.chapter;
         // If the tab now has another link, that link is shown instead of the document.
         self.documents.document_to_restore =
-            Some(open_document.clone()).filter(|open_document| open_document.fragment == environment.fragment());
+            Some(open_document.clone()).filter(|open_document| open_document.fragment == self.runs.route.hash());
         self.documents.stored_document = open_document;
     }
 
-    /// Adopts what other tabs have changed in the restored drafts. Returns the fragment to open, which is empty if it
-    /// was the link to an older version of the open table.
-    pub(super) fn adopt_newer_drafts<'a>(
-        &mut self,
-        fragment: &'a str,
-        environment: &mut dyn PageEnvironment,
-    ) -> &'a str {
+    /// Adopts what other tabs have changed in the restored drafts. If the route links to an older version of the open
+    /// table, that link is removed.
+    pub(super) fn adopt_newer_drafts(&mut self, environment: &mut dyn PageEnvironment) {
         self.author.stored_draft.save_history(environment);
         if let Some(draft) = &mut self.state_editor.draft {
             draft.save_history(environment);
         }
         let previous_editor = self.documents.document_to_restore.as_ref().and_then(|document| document.editor);
-        if previous_editor == Some(EditorKind::Table) && self.has_edited(EditorKind::Table, fragment) {
-            environment.clear_address();
-            return "";
+        if previous_editor == Some(EditorKind::Table) {
+            self.clear_link_if_edited(EditorKind::Table);
         }
-        fragment
     }
 
     /// Shows the document from before a reload again, once the link or the lesson in the URL is open.
     pub(crate) fn return_to_document(&mut self, environment: &mut dyn PageEnvironment) {
         let lesson_name = self.lesson_player.lesson().map(|course| course.name().to_owned());
-        if lesson_name.is_none() && environment.has_parameter("lesson") {
+        if lesson_name.is_none() && self.runs.route.has_parameter("lesson") {
             return;
         }
         let pending_document = self.documents.document_to_restore.take();
@@ -281,9 +275,9 @@ impl Page {
     }
 
     /// Takes a document's link out of the URL once the tab has its own version, which a reload must not replace.
-    pub(crate) fn clear_link_if_edited(&self, kind: EditorKind, environment: &mut dyn PageEnvironment) {
-        if self.has_edited(kind, &environment.fragment()) {
-            environment.clear_address();
+    pub(crate) fn clear_link_if_edited(&mut self, kind: EditorKind) {
+        if self.has_edited(kind, &self.runs.route.hash()) {
+            self.runs.route.clear();
         }
     }
 

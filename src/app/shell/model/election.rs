@@ -20,7 +20,7 @@ impl Page {
             return;
         }
         self.pause_lesson(environment);
-        self.navigation.fragment = environment.fragment();
+        self.navigation.fragment = self.runs.route.hash();
         self.set_sandbox_aside();
         self.clear_stage(environment);
         self.runs.visit_election(session);
@@ -70,9 +70,9 @@ impl Page {
     }
 
     pub(super) fn move_election_to_sandbox(&mut self, environment: &mut dyn PageEnvironment) {
-        let Some(session) = self.runs.election() else { return };
-        environment.set_fragment(&session.run().to_link());
+        let Some(session) = self.runs.election().cloned() else { return };
+        self.runs.route.set_fragment(&session.run().to_link());
         *self.navigation.sandbox = SetAside::default();
-        self.runs.return_to_sandbox(Some(session.clone()), environment);
+        self.runs.return_to_sandbox(Some(session), environment);
     }
 }

@@ -1,10 +1,9 @@
-//! Creates a [`Page`], and converts its view (the open pane, the selection and so on) to and from the parameters of a
-//! URL. It also gathers what the *Share* panel can link to.
+//! Converts the view of a [`Page`] (the open pane, the selection and so on) to and from the parameters of a URL.
+//! It also gathers what the *Share* panel can link to.
 //!
 //! `Page::view_state` is the view state, and `Page::lesson_player` the lesson player.
 
 use super::page::Page;
-use crate::app::common::model::environment::PageEnvironment;
 use crate::app::common::model::route::{BEAT, COMPARE, NODE, PANEL, Parameters, Route, Subject, TASKS, UNTIL, WHY};
 use crate::app::panels::protocol_view::model::url::{restore_view, selection_parameter, view_parameters};
 use crate::app::panels::share::model::targets::{Shareable, Sharing};
@@ -12,14 +11,6 @@ use crate::lesson::Course;
 use crate::lesson::walkthrough::Walkthrough;
 
 impl Page {
-    /// Opens the run in the URL fragment, or else the last saved run, or else a new one.
-    #[must_use]
-    pub fn new(fragment: &str, environment: &mut dyn PageEnvironment) -> Self {
-        let mut page = Self::empty(environment);
-        page.start(fragment, None, environment);
-        page
-    }
-
     /// The walkthrough that is being played.
     #[doc(hidden)]
     #[must_use]

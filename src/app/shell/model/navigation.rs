@@ -190,9 +190,8 @@ impl Page {
     fn restore_set_aside(
         &mut self,
         SetAside { fragment, panels, compared_run, scheduled_us, viewpoint, until_parameter: ending, .. }: SetAside,
-        environment: &mut dyn PageEnvironment,
     ) {
-        environment.set_fragment(&fragment);
+        self.runs.route.set_fragment(&fragment);
         self.view_state.show(panels.overlay);
         self.view_state.requested_ending = ending;
         self.view_state.viewpoint = viewpoint.or(self.view_state.viewpoint);
@@ -237,10 +236,10 @@ impl Page {
     fn restore_sandbox(&mut self, environment: &mut dyn PageEnvironment) {
         self.control().reset_view();
         self.view_state.is_protocol_view = self.preferences.is_protocol_view;
-        environment.clear_address();
+        self.runs.route.clear();
         let mut sandbox_state = std::mem::take(&mut *self.navigation.sandbox);
         self.notice = self.runs.return_to_sandbox(sandbox_state.session.take(), environment);
-        self.restore_set_aside(sandbox_state, environment);
+        self.restore_set_aside(sandbox_state);
     }
 
     /// Puts the paused lesson back on the stage. Does nothing if a lesson is already there, or none is paused.
@@ -258,6 +257,6 @@ impl Page {
         if let Some(attempt) = lesson_state.session.take() {
             self.control().continue_attempt(attempt);
         }
-        self.restore_set_aside(lesson_state, environment);
+        self.restore_set_aside(lesson_state);
     }
 }

@@ -4,17 +4,18 @@
 use super::page::Page;
 use super::places::SetAside;
 use crate::app::common::model::environment::PageEnvironment;
-use crate::app::common::model::log_import::{self, Imported, LogRequest};
+use crate::app::common::model::log_import;
+use crate::app::common::model::log_import::{Imported, LogRequest};
 use crate::app::panels::state_editor::model::form::EditorMsg;
 use crate::app::panels::state_editor::model::paste::is_link_or_file;
 use crate::app::panels::state_editor::model::update::StateEditorMsg;
 use crate::app::places::check_logs::model::state::{CheckLogsMsg, ImportedLogs};
 use crate::app::places::check_logs::model::update::fatal_error_message;
 use crate::app::stage::playback::model::player::PlaybackState;
-use crate::app::stage::saved_runs::model::current::{self, RunsMsg, Source};
+use crate::app::stage::saved_runs::model::current;
+use crate::app::stage::saved_runs::model::current::{RunsMsg, Source};
 use crate::app::stage::saved_runs::model::store::migrate_tab;
 use crate::label;
-use crate::lesson::{Lesson, LessonStart};
 use crate::scenario::Run;
 use crate::session::Session;
 use crate::text::{Failure, Notice};
@@ -162,14 +163,11 @@ impl Page {
         }
     }
 
-    /// Opens the first run of the tab: a lesson, or else the run in the fragment, the last saved one or a new one.
-    pub(super) fn start(&mut self, fragment: &str, lesson: Option<Lesson>, environment: &mut dyn PageEnvironment) {
-        migrate_tab(environment);
-        let fragment = self.adopt_newer_drafts(fragment, environment);
-        match lesson {
-            Some(lesson) => super::lessons::start(self, &lesson, LessonStart::default(), environment),
-            None => self.open(RunsMsg::Address(fragment.to_owned()), environment),
-        }
+    /// Opens the first run of the tab: the one in the route's fragment, or else the last saved one, or else a new one.
+    pub(super) fn start(&mut self, environment: &mut dyn PageEnvironment) {
+        migrate_tab(self.runs.route.has_parameter("lesson"), environment);
+        self.adopt_newer_drafts(environment);
+        self.open(RunsMsg::Address(self.runs.route.hash()), environment);
         self.return_to_document(environment);
         if environment.tab_item(LOG_OPEN_KEY).is_some_and(|flag| !flag.is_empty()) {
             self.navigation.is_log_flag_stored = true;

@@ -4,7 +4,9 @@
 use super::places::{Navigation, PanelState};
 use super::table_plan::TablePlan;
 use crate::app::common::model::environment::PageEnvironment;
-use crate::app::common::model::preferences::{self, Preferences};
+use crate::app::common::model::preferences;
+use crate::app::common::model::preferences::Preferences;
+use crate::app::common::model::route::Route;
 use crate::app::common::view::wording::language;
 use crate::app::panels::documents::model::state::Documents;
 use crate::app::panels::executor::model::ModeComparison;
@@ -92,9 +94,9 @@ pub struct Page {
 
 impl Page {
     /// A page with its stored state, but no run yet.
-    pub(super) fn empty(environment: &dyn PageEnvironment) -> Self {
+    pub(super) fn empty(route: Route, environment: &dyn PageEnvironment) -> Self {
         let mut page = Self {
-            runs: Runs::default(),
+            runs: Runs::new(route),
             playback: PlaybackState::default(),
             view_state: ViewState::default(),
             protocol_view: ProtocolView::default(),

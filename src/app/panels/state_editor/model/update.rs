@@ -81,7 +81,9 @@ impl StateEditor {
             StateEditorMsg::FindHistory if was_searching || self.paste_status.awaits_confirmation() => Ok(()),
             StateEditorMsg::FindHistory => {
                 // `hunt` posts a task to the web worker, which answers with `StateEditorMsg::History`.
-                environment.hunt(&Task::new(&editor.table.settings(), Job::History(editor.table.clone())).to_json());
+                environment.send_worker_task(
+                    &Task::new(&editor.table.settings(), Job::History(editor.table.clone())).to_json(),
+                );
                 self.history_search = HistorySearch::Running(0);
                 Ok(())
             }
@@ -185,7 +187,7 @@ impl StateEditor {
         let was_running = matches!(std::mem::take(&mut self.history_search), HistorySearch::Running(_));
         if was_running {
             // An empty task cancels the worker's current one.
-            environment.hunt("");
+            environment.send_worker_task("");
         }
         was_running
     }

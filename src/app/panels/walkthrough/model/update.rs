@@ -7,7 +7,6 @@ use super::chapters::{ChapterMsg, chapter_numbers, with_chapters};
 use super::editor::{Author, AuthorMsg, keystroke};
 use crate::app::common::model::environment::PageEnvironment;
 use crate::app::panels::documents::model::draft::Target;
-use crate::app::panels::documents::model::history::Direction;
 use crate::app::panels::documents::model::state::DocumentMsg;
 use crate::app::panels::documents::model::typing::{Field, Keystroke};
 use crate::app::panels::protocol_view::model::url::view_name;

@@ -64,10 +64,7 @@ impl AttemptKey {
         let json = encoded_run.and_then(|encoded_run| serde_json::to_string(encoded_run).ok());
         match self {
             Self::Chapter(storage_key) => environment.set_item(storage_key, json.as_deref()),
-            Self::Goal(storage_key) => {
-                // An embedded page stores nothing, which is not a failure.
-                set_tab_item(storage_key, &json.unwrap_or_default(), environment) || environment.has_parameter("embed")
-            }
+            Self::Goal(storage_key) => set_tab_item(storage_key, &json.unwrap_or_default(), environment),
         }
     }
 }

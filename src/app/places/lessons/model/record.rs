@@ -2,10 +2,10 @@
 //!
 //! A [`Course`] is a lesson that is being played.
 
-use crate::app::common::model::environment::{PageEnvironment, Slot};
+use crate::app::common::model::environment::PageEnvironment;
 use crate::app::places::assignments::model::challenges;
 use crate::app::places::practice::model::run_score::RunScore;
-use crate::app::stage::run::model::lesson_player::finished_lessons;
+use crate::app::stage::run::model::lesson_player::{FINISHED_LESSONS_KEY, finished_lessons};
 use crate::lesson::challenge::Outcome;
 use crate::lesson::{Course, Lesson, LessonStart, Stage, StudentResponse, path};
 use crate::session::Session;
@@ -104,7 +104,7 @@ pub fn update_record(course: &Course, environment: &mut dyn PageEnvironment) {
         let mut seen_lessons = finished_lessons(environment);
         if !seen_lessons.contains(&lesson_name) {
             seen_lessons.push(lesson_name.clone());
-            environment.write(Slot::Lessons, &seen_lessons.join(" "));
+            environment.set_item(FINISHED_LESSONS_KEY, Some(&seen_lessons.join(" ")));
         }
     }
 

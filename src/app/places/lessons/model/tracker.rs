@@ -8,6 +8,7 @@
 use super::attempts::{AttemptKey, load_saved_run};
 use super::progress::LessonProgress;
 use crate::app::common::model::environment::{LoadedLessons, PageEnvironment};
+use crate::app::common::model::route::{Route, Subject};
 use crate::app::places::assignments::model::assignment::challenge_key;
 use crate::app::places::assignments::model::{challenges, help};
 use crate::app::stage::run::model::lesson_player::LessonPlayer;
@@ -47,13 +48,8 @@ pub struct LessonTracker {
 /// Whether a lesson continues from its stored progress. It does if it is unfinished, or, when the URL names a chapter,
 /// if that is the stored one. In front of a class it never does, so that the questions are open even if the lecturer
 /// has rehearsed them.
-pub fn should_resume(
-    stored_progress: &LessonProgress,
-    lesson: &Lesson,
-    start: LessonStart,
-    environment: &dyn PageEnvironment,
-) -> bool {
-    let names_chapter = start.chapter > 0 || environment.has_parameter("chapter");
+pub fn should_resume(stored_progress: &LessonProgress, lesson: &Lesson, start: LessonStart, route: &Route) -> bool {
+    let names_chapter = start.chapter > 0 || route.has_parameter("chapter");
     // A challenge counts as one more chapter at the end of its lesson.
     !start.has_class
         && stored_progress.chapter < lesson.step_count()
@@ -171,7 +167,10 @@ impl LessonTracker {
             .map(|(_, encoded_run)| encoded_run);
         let Some(key) = key else { return true };
         let encoded_run = runs.task_attempt().map(EncodedRun::of);
-        let is_saved = encoded_run == saved_run || key.save(encoded_run.as_ref(), environment);
+        // An embedded page stores nothing, which is not a failure.
+        let is_saved = encoded_run == saved_run
+            || key.save(encoded_run.as_ref(), environment)
+            || runs.route.has_parameter("embed");
         self.saved_attempt = if is_saved { encoded_run } else { saved_run }.map(|encoded_run| (key, encoded_run));
         is_saved
     }
@@ -181,7 +180,7 @@ impl LessonTracker {
     pub fn save_progress(
         &mut self,
         lesson_player: &LessonPlayer,
-        runs: &Runs,
+        runs: &mut Runs,
         environment: &mut dyn PageEnvironment,
     ) -> bool {
         let progress = self.current_progress(lesson_player, runs);
@@ -191,7 +190,10 @@ impl LessonTracker {
         if progress == self.last_progress || keeps_lesson_url {
             return true;
         }
-        environment.set_lesson_address(lesson_player.lesson().map(|course| (course.name(), course.start())));
+        match lesson_player.lesson() {
+            Some(course) => runs.route = runs.route.to_subject(Subject::chapter(course.name(), course.start())),
+            None => runs.route.subject = Subject::Sandbox,
+        }
         self.last_progress = progress;
         let Some((progress, course)) = self.last_progress.as_ref().zip(lesson_player.course()) else { return true };
         let is_saved = progress.save(&self.saved_progress, course, environment);

@@ -45,7 +45,11 @@ pub enum WhatIfMsg {
         trial_number: u32,
     },
     /// Opens and runs the design in a link, given as JSON.
-    OpenDesign(String),
+    OpenDesign {
+        design_json: String,
+        /// The fragment of that link, with its `#`.
+        run_hash: String,
+    },
 }
 
 /// What the search for a counterexample has found.

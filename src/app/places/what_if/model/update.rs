@@ -2,7 +2,7 @@
 //! also sends it their tasks, and handles its reports.
 //!
 //! On that screen, the user changes a rule of Raft and guesses the effect, or compares settings in an experiment of
-//! many simulated *trials*. `environment.hunt` posts a task to the worker.
+//! many simulated *trials*. `environment.send_worker_task` posts a task to the worker.
 
 use super::form::ExperimentForm;
 use super::rule_change::RuleChange;
@@ -38,13 +38,13 @@ impl WhatIf {
     /// Sends the worker a task, and notes what it is now doing.
     fn send_task(&mut self, task: &Task, activity: WorkerActivity, environment: &mut dyn PageEnvironment) {
         self.activity = activity;
-        environment.hunt(&task.to_json());
+        environment.send_worker_task(&task.to_json());
     }
 
     /// Stops the worker, by sending it an empty task, if it is working for *What if?*.
     fn cancel_task(&mut self, environment: &mut dyn PageEnvironment) {
         if self.stop() {
-            environment.hunt("");
+            environment.send_worker_task("");
         }
     }
 
@@ -135,8 +135,8 @@ impl WhatIf {
                     return Ok(Some(Effect::Runs(RunsMsg::OpenText(trial_link))));
                 }
             }
-            WhatIfMsg::OpenDesign(design_json) => {
-                self.opened_link = Some((design_json.clone(), environment.fragment()));
+            WhatIfMsg::OpenDesign { design_json, run_hash } => {
+                self.opened_link = Some((design_json.clone(), run_hash));
                 self.awaits_rerun = false;
                 self.tab = Tab::Experiment;
                 let design = read_design(&design_json)?;
@@ -153,7 +153,7 @@ impl WhatIf {
         session: &Session,
         environment: &mut dyn PageEnvironment,
     ) -> Option<Effect> {
-        let opens_screen = matches!(msg, WhatIfMsg::Show(_) | WhatIfMsg::Choose(_) | WhatIfMsg::OpenDesign(_));
+        let opens_screen = matches!(msg, WhatIfMsg::Show(_) | WhatIfMsg::Choose(_) | WhatIfMsg::OpenDesign { .. });
         let result = self.handle(msg, &session.run(), environment);
         self.error = result.as_ref().err().map(error);
         // The error may be about a hidden field.

@@ -57,7 +57,7 @@ impl App {
     /// Updates the current entry even during playback, so that the user can return to this moment.
     pub(super) fn prepare_to_leave(&mut self) {
         if self.should_update_address() {
-            self.page.save_run(&mut self.environment);
+            self.page.save_run(&mut *self.environment);
             self.propose_entry();
             self.store_unwritten_entry();
         }
@@ -72,7 +72,7 @@ impl App {
             if is_address_sufficient && entry.address == self.history.written_entry().address {
                 return self.history.propose(entry.route.into());
             }
-            entry.serial = Some(unwritten::next_serial(&mut self.environment));
+            entry.serial = Some(unwritten::next_serial(&mut *self.environment));
         }
         self.history.propose(entry);
     }
@@ -81,7 +81,7 @@ impl App {
     /// the storage of its tab, so it stores nothing.
     fn store_unwritten_entry(&mut self) {
         if self.history.has_address_bar() {
-            unwritten::record(self.history.written_entry(), self.history.latest_entry(), &mut self.environment);
+            unwritten::record(self.history.written_entry(), self.history.latest_entry(), &mut *self.environment);
         }
     }
 
@@ -89,7 +89,7 @@ impl App {
     /// welcome screen, which keeps the site's bare address.
     fn should_update_address(&self) -> bool {
         self.history.has_address_bar()
-            && self.environment.route.other_parameters.get("embed").is_none()
+            && self.page.runs.route.other_parameters.get("embed").is_none()
             && self.pending_route.is_none()
             && !self.awaits_lesson()
             && !self.page.runs.is_replaying()
@@ -139,7 +139,7 @@ impl App {
     /// Whether the run on screen came from the URL's fragment, and is still a
     /// [guest](crate::app::stage::saved_runs::model::current::Runs::is_guest): it is not among the user's saved runs.
     fn is_run_from_fragment(&self) -> bool {
-        self.page.runs.is_guest() && single_run(&self.environment.route.fragment).is_some()
+        self.page.runs.is_guest() && single_run(&self.page.runs.route.fragment).is_some()
     }
 
     /// Whether the run on screen is the one in the URL's fragment, without an edit, and belongs to no lesson.
@@ -151,7 +151,7 @@ impl App {
     fn watched_link(&self) -> Option<String> {
         let (moment, session) = self.page.playback.watched_moment().zip(self.page.session())?;
         if self.shows_received_run() {
-            return Some(self.environment.route.fragment.clone());
+            return Some(self.page.runs.route.fragment.clone());
         }
         Some(moment.opening(session.run()).to_link())
     }

@@ -7,7 +7,7 @@
 
 use super::history::RouteCause;
 use super::{App, LessonDownload, PracticePage};
-use crate::app::common::model::environment::{LoadedLessons, PageEnvironment};
+use crate::app::common::model::environment::LoadedLessons;
 use crate::app::common::model::route::{
     BEAT, COMPARE, LessonLink, NODE, PANEL, Parameters, Route, Screen, Subject, TASKS, WHY,
 };
@@ -59,7 +59,7 @@ impl App {
             // A reload must show the same problem, so the URL gets the seed.
             self.history.replace(&self.route());
         } else if let Some(session) = election_of_route(&mut route) {
-            self.environment.clear_address();
+            self.page.runs.route.clear();
             self.start_simulator_once();
             self.open_election(session, route);
         } else {
@@ -78,7 +78,7 @@ impl App {
 
     fn start_simulator_once(&mut self) {
         if !std::mem::replace(&mut self.has_started_simulator, true) {
-            self.page.start(&self.environment.fragment(), None, &mut self.environment);
+            self.page.start(&mut *self.environment);
         }
     }
 
@@ -90,7 +90,7 @@ impl App {
                 || !matches!(route.subject, Subject::Lesson(_))
         };
         self.page.restore_view(!route.fragment.is_empty(), |name| route.view.get(name).filter(|_| applies_now(name)));
-        self.page.synchronise(&mut self.environment);
+        self.page.synchronise(&mut *self.environment);
     }
 
     /// Goes to a place or a screen of the simulator.
@@ -115,7 +115,7 @@ impl App {
         self.pending_route = None;
         self.send_to_page(PageMsg::Navigate(NavigationMsg::Go(Place::Practice)));
         let (route, place_states, environment) =
-            (self.environment.route.to_subject(subject), &mut self.place_states, &mut self.environment);
+            (self.page.runs.route.to_subject(subject), &mut self.place_states, &mut *self.environment);
         let page_or_error = match AssignmentPage::from_subject(&route.subject) {
             Some(page) => page
                 .inspect(|page| place_states.assignments.open(page, route.to_url(""), environment))
@@ -137,7 +137,7 @@ impl App {
         if route.subject.is_practice() {
             return self.open_practice(route.subject);
         }
-        route.other_parameters = self.environment.route.other_parameters.clone();
+        route.other_parameters = self.page.runs.route.other_parameters.clone();
         if matches!(route.subject, Subject::Lesson(_)) && !route.fragment.is_empty() {
             // The user has appended a fragment to a lesson's URL.
             route.subject = Subject::Sandbox;
@@ -149,12 +149,12 @@ impl App {
             // The previous history entry still links to the unedited table, which must not replace the edited one.
             route.fragment.clear();
         }
-        self.page.save_run(&mut self.environment);
+        self.page.save_run(&mut *self.environment);
         self.navigate(NavigationMsg::Show(None));
         if let Some(session) = election_of_route(&mut route) {
             return self.open_election(session, route);
         }
-        let is_shown = self.subject_on_stage() == route.subject && self.environment.route.fragment == route.fragment;
+        let is_shown = self.subject_on_stage() == route.subject && self.page.runs.route.fragment == route.fragment;
         match &route.subject {
             _ if is_shown && cause == RouteCause::History => {}
             Subject::Lesson(link) if cause == RouteCause::History && self.is_lesson_open(link) => {
@@ -186,9 +186,9 @@ impl App {
     }
 
     fn open_election(&mut self, session: Session, route: Route) {
-        self.page.begin_election(session, &mut self.environment);
-        self.environment.route = route.clone();
-        self.page.synchronise(&mut self.environment);
+        self.page.begin_election(session, &mut *self.environment);
+        self.page.runs.route = route.clone();
+        self.page.synchronise(&mut *self.environment);
         self.show_screen(route);
     }
 
@@ -197,10 +197,10 @@ impl App {
         if self.page.lesson_player.course().is_some() || self.page.runs.election().is_some() {
             self.navigate(NavigationMsg::Go(Place::Sandbox));
         }
-        let is_shown = self.subject_on_stage() == route.subject && self.environment.route.fragment == route.fragment;
+        let is_shown = self.subject_on_stage() == route.subject && self.page.runs.route.fragment == route.fragment;
         if !is_shown || cause == RouteCause::Link && !route.fragment.is_empty() {
-            self.environment.route = route.clone();
-            self.send_to_page(Effect::Runs(RunsMsg::Address(self.environment.fragment())));
+            self.page.runs.route = route.clone();
+            self.send_to_page(Effect::Runs(RunsMsg::Address(self.page.runs.route.hash())));
             // The run opens in the view that the user prefers, simple or protocol, unless the route names one.
             self.page.view_state.is_protocol_view = self.page.preferences.is_protocol_view;
             self.restore_view(route);
@@ -222,13 +222,13 @@ impl App {
                 self.page.view_state.requested_beat = route.view.get(BEAT);
                 self.page.protocol_view.requested_selection = route.view.get("select");
                 self.page.protocol_view.requested_task_node = route.view.get(TASKS);
-                self.page.synchronise(&mut self.environment);
+                self.page.synchronise(&mut *self.environment);
             }
             // The fragment has changed meanwhile, because the user cancelled opening the run. Reporting that as a move
             // in the history adds no entry.
-            _ if route.fragment != self.environment.route.fragment => return Some(RouteCause::History),
+            _ if route.fragment != self.page.runs.route.fragment => return Some(RouteCause::History),
             Subject::Goal(name) => self.send_to_page(PageMsg::StartGoal(name.clone())),
-            _ if cause == RouteCause::Load => resume_goal(&mut self.page, &mut self.environment),
+            _ if cause == RouteCause::Load => resume_goal(&mut self.page, &mut *self.environment),
             _ => {}
         }
         if cause != RouteCause::Link {
@@ -242,15 +242,15 @@ impl App {
         let linked_lesson = self.linked_lesson.take();
         let lesson =
             linked_lesson.or_else(|| self.place_states.lessons.iter().find(|lesson| lesson.name == link.name).cloned());
-        self.environment.route = self.environment.route.to_subject(Subject::Lesson(link.clone()));
+        self.page.runs.route = self.page.runs.route.to_subject(Subject::Lesson(link.clone()));
         self.send_to_page(match lesson.zip(link.start()) {
             Some((lesson, start)) => PageMsg::BeginLesson(Box::new(lesson), start),
             None => Effect::Lesson(LessonMsg::Missing).into(),
         });
-        match self.environment.route.other_parameters.take("play") {
+        match self.page.runs.route.other_parameters.take("play") {
             Some(play_parameter) => self.play_linked_answer(&play_parameter),
             // An iframe may be out of view, and its host expects it to start paused.
-            None if self.environment.route.other_parameters.get("embed").is_some() => self.page.playback.stop(),
+            None if self.page.runs.route.other_parameters.get("embed").is_some() => self.page.playback.stop(),
             None => {}
         }
     }
@@ -268,14 +268,17 @@ impl App {
             self.send_to_page(Effect::Lesson(LessonMsg::Guess(response)));
         }
         self.page.control().play_to_figure();
-        self.page.synchronise(&mut self.environment);
+        self.page.synchronise(&mut *self.environment);
     }
 
     /// Shows the route's screen, and the experiment or the rule change that it names for *What if?*.
     fn show_screen(&mut self, Route { screen, experiment, rule_change: change_parameters, .. }: Route) {
-        let is_link_invalid = !self.environment.route.fragment.is_empty() && self.page.session().is_none();
+        let is_link_invalid = !self.page.runs.route.fragment.is_empty() && self.page.session().is_none();
         if let Some(design) = experiment.filter(|design| Some(design) != self.linked_experiment()) {
-            self.send_to_page(PageMsg::WhatIf(WhatIfMsg::OpenDesign(design)));
+            self.send_to_page(PageMsg::WhatIf(WhatIfMsg::OpenDesign {
+                design_json: design,
+                run_hash: self.page.runs.route.hash(),
+            }));
         } else if screen.is_some() && screen != self.page.screen() && !is_link_invalid {
             // Navigating clears the notice, but a notice about the link must stay.
             let notice = self.page.notice.take();
@@ -342,7 +345,7 @@ impl App {
     pub(super) fn continue_walkthrough(&mut self) {
         if self.page.lesson_player.awaited_step().is_some() {
             self.page.control().stop_waiting_for_lessons();
-            self.page.synchronise(&mut self.environment);
+            self.page.synchronise(&mut *self.environment);
         }
     }
 }

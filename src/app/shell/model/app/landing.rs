@@ -4,10 +4,10 @@
 //! `www/early.js` repeats the test for the welcome screen, because it needs the result before the first paint.
 
 use super::App;
-use crate::app::common::model::environment::{PageEnvironment, Slot};
 use crate::app::common::model::route::{Parameters, Route, Screen, Subject};
 use crate::app::shell::model::documents::has_shown_document;
 use crate::app::shell::model::places::Place;
+use crate::app::stage::run::model::lesson_player::FINISHED_LESSONS_KEY;
 
 /// The storage key for the URL query of the unfinished lesson that the user worked on last.
 const LAST_LESSON_KEY: &str = "last-lesson.1";
@@ -21,7 +21,7 @@ impl App {
     /// Redirects a URL that names nothing to the user's unfinished lesson, or a new user to the welcome screen. Any
     /// other route is returned unchanged.
     pub(super) fn landing_route(&self, route: Route) -> Route {
-        let environment = &self.environment;
+        let environment = &*self.environment;
         let is_bare_url = route.subject == Subject::Sandbox
             && route.fragment.is_empty()
             && route.screen.is_none()
@@ -32,7 +32,7 @@ impl App {
             return route;
         }
         // A new user has neither a saved run nor a finished lesson.
-        let is_new_user = [Slot::Run, Slot::Lessons].into_iter().all(|slot| environment.read(slot).is_none());
+        let is_new_user = ["run.1", FINISHED_LESSONS_KEY].into_iter().all(|key| environment.item(key).is_none());
         let old_lesson_query =
             environment.item(OLD_FIRST_LESSON_KEY).filter(|_| is_new_user).map(|_| "?lesson=who-leads".to_owned());
         match environment.item(LAST_LESSON_KEY).or(old_lesson_query).map(|query| Route::parse(&query).subject) {
@@ -44,7 +44,7 @@ impl App {
     /// Stores the lesson that the next visit should resume, once the user is past its first chapter. Finishing it or
     /// going to the sandbox clears that.
     pub(super) fn remember_lesson_to_resume(&mut self) {
-        if self.pending_route.is_some() || self.environment.has_parameter("embed") {
+        if self.pending_route.is_some() || self.page.runs.route.has_parameter("embed") {
             return;
         }
         let open_lesson = self.page.lesson_player.lesson();

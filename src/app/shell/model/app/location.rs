@@ -2,7 +2,6 @@
 //! embed to the full page. [`arrival`](super::arrival) does the reverse.
 
 use super::{App, PracticePage};
-use crate::app::common::model::environment::PageEnvironment;
 use crate::app::common::model::route::{NODE, Parameters, Route, Screen, Subject, TASKS, UNTIL, WHY};
 use crate::app::stage::election::model::election_fragment;
 use crate::app::stage::run::model::ending::Ending;
@@ -11,7 +10,7 @@ use crate::lesson::Course;
 impl App {
     /// Where the user is. Loading this route in the same tab leads to the same place.
     pub fn route(&self) -> Route {
-        let (page, route) = (&self.page, &self.environment.route);
+        let (page, route) = (&self.page, &self.page.runs.route);
         match (&self.pending_route, self.place_states.practice_page.clone()) {
             (Some((route, _)), _) => route.clone(),
             (_, Some(PracticePage::Problems(request))) => route.to_subject(request.into()),
@@ -35,7 +34,7 @@ impl App {
     /// What the run on the [stage](crate::app::stage) belongs to, such as a lesson or the sandbox, even if a screen
     /// covers it.
     pub(super) fn subject_on_stage(&self) -> Subject {
-        let route = &self.environment.route;
+        let route = &self.page.runs.route;
         match (self.page.lesson_player.course(), &route.subject) {
             (Some(course), _) if course.is_lesson() => Subject::chapter(course.name(), course.start()),
             // A link can set a goal for its run, such as two leaders at once, without any lesson.
@@ -54,7 +53,7 @@ impl App {
     /// run is still in the URL.
     pub(super) fn linked_experiment(&self) -> Option<&String> {
         let (design_json, fragment) = self.page.what_if.opened_link.as_ref()?;
-        (*fragment == self.environment.fragment()).then_some(design_json)
+        (*fragment == self.page.runs.route.hash()).then_some(design_json)
     }
 
     /// The URL parameters that say how the run is displayed.

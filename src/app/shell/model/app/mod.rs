@@ -20,7 +20,6 @@ pub mod history;
 mod landing;
 mod location;
 mod recognition;
-pub mod routed;
 mod title;
 mod unwritten;
 mod update;
@@ -41,7 +40,6 @@ use crate::app::stage::run::model::view_state::Overlay;
 use crate::lesson::Lesson;
 use entry::{Entry, OwnRun};
 use history::{BrowserHistory, RouteCause};
-use routed::RoutedEnvironment;
 
 #[derive(Clone, Debug)]
 pub enum AppMsg {
@@ -117,7 +115,7 @@ pub struct LoadConditions {
 pub struct App {
     page: Page,
     place_states: PlaceStates,
-    environment: RoutedEnvironment,
+    environment: Box<dyn PageEnvironment>,
     history: BrowserHistory,
     /// The route whose lesson or run is still loading, and how the user came to it.
     pending_route: Option<(Route, RouteCause)>,
@@ -154,21 +152,19 @@ impl App {
         entry: Entry,
         conditions: LoadConditions,
         linked_lesson: Option<Lesson>,
-        mut browser: Box<dyn PageEnvironment>,
+        mut environment: Box<dyn PageEnvironment>,
     ) -> Self {
         // The address bar is written with a delay, so the tab's storage may have a newer form of this entry.
         let latest_entry = if conditions.is_reload && !conditions.is_framed {
-            unwritten::catch_up_after_reload(&entry, &*browser)
+            unwritten::catch_up_after_reload(&entry, &*environment)
         } else {
-            unwritten::catch_up(&entry, &*browser)
+            unwritten::catch_up(&entry, &*environment)
         };
-        unwritten::leave_current_entry(&mut *browser);
-        let route = Self::first_route(&latest_entry, &mut *browser);
+        unwritten::leave_current_entry(&mut *environment);
+        let route = Self::first_route(&latest_entry, &mut *environment);
         // The simulator sees only this route, and *Practice* is not part of the simulator.
-        let environment = RoutedEnvironment {
-            route: if route.subject.is_practice() { route.to_subject(Subject::Sandbox) } else { route.clone() },
-            browser,
-        };
+        let simulator_route =
+            if route.subject.is_practice() { route.to_subject(Subject::Sandbox) } else { route.clone() };
         let place_states = PlaceStates {
             lessons: LoadedLessons::default(),
             download: LessonDownload::NotRequested,
@@ -180,7 +176,7 @@ impl App {
         let mut history = BrowserHistory::new(entry, conditions.is_framed);
         history.propose(latest_entry.clone());
         let mut app = Self {
-            page: Page::empty(&environment),
+            page: Page::empty(simulator_route, &*environment),
             place_states,
             environment,
             history,
@@ -219,6 +215,6 @@ impl App {
 
     fn send_to_page(&mut self, msg: impl Into<PageMsg>) {
         // The 0 is the number of words in the narration, which only paces playback.
-        self.page.handle(msg.into(), 0, &mut self.environment);
+        self.page.handle(msg.into(), 0, &mut *self.environment);
     }
 }

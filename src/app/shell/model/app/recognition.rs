@@ -77,7 +77,7 @@ impl App {
     pub(super) fn return_to(&mut self, history_entry: &Entry) {
         // A walkthrough from a file has the same route as the sandbox, so arriving there would not leave it.
         let is_sandbox_run = history_entry.own_run.is_some() || linked_run(&history_entry.address).is_some();
-        if is_sandbox_run && self.page.walkthrough().is_some() && self.environment.route.fragment.is_empty() {
+        if is_sandbox_run && self.page.walkthrough().is_some() && self.page.runs.route.fragment.is_empty() {
             self.navigate(NavigationMsg::Go(Place::Sandbox));
         }
         if self.has_replaced_unstored_run(history_entry) {
@@ -92,7 +92,7 @@ impl App {
             if is_link && self.page.session().is_some_and(|session| !is_at_opened_moment(session)) {
                 self.arrive(history_entry.address.clone(), RouteCause::Link);
             }
-        } else if let Some(stored_run) = StoredRun::of_entry(history_entry, &self.environment) {
+        } else if let Some(stored_run) = StoredRun::of_entry(history_entry, &*self.environment) {
             self.open_stored(stored_run);
         } else {
             self.arrive(fallback_route(history_entry).clone(), RouteCause::History);
@@ -126,7 +126,7 @@ impl App {
             // An election that the user runs by hand is always rebuilt from its URL.
             None if history_entry.route.subject == Subject::Election => false,
             None => {
-                let open_fragments = [&self.environment.route.fragment, &self.page.navigation.sandbox.fragment];
+                let open_fragments = [&self.page.runs.route.fragment, &self.page.navigation.sandbox.fragment];
                 open_fragments.iter().any(|fragment| fragment.trim_start_matches('#') == history_entry.route.fragment)
             }
         }
@@ -134,13 +134,13 @@ impl App {
 
     pub(super) fn open_stored(&mut self, StoredRun { id, route }: StoredRun) {
         self.navigate(NavigationMsg::Go(Place::Sandbox));
-        self.environment.clear_address();
+        self.page.runs.route.clear();
         self.send_to_page(Effect::Runs(RunsMsg::OpenSaved(id)));
         // The run opens in the view that the user prefers, unless the route names one.
         self.page.view_state.is_protocol_view = self.page.preferences.is_protocol_view;
         self.restore_view(&route);
         self.pending_route = Some((
-            Route { other_parameters: self.environment.route.other_parameters.clone(), ..route },
+            Route { other_parameters: self.page.runs.route.other_parameters.clone(), ..route },
             RouteCause::History,
         ));
     }
@@ -153,8 +153,8 @@ impl App {
         let is_guest = self.page.runs.is_guest() && self.page.session().is_some();
         let Some(run) = linked_run(route).filter(|_| is_guest) else { return };
         if was_unsaved {
-            self.page.control().save_edit(&mut self.environment);
-        } else if let Some(id) = store::find_continuation(&run, &self.environment) {
+            self.page.control().save_edit(&mut *self.environment);
+        } else if let Some(id) = store::find_continuation(&run, &*self.environment) {
             self.page.notice.get_or_insert(Notice::Failed(Failure::EarlierState(id)));
         }
     }

@@ -50,10 +50,10 @@ impl App {
     fn dispatch_and_record(&mut self, msg: AppMsg, narration_words: usize) -> Redraw {
         // Playback does not change the route.
         if let (&AppMsg::Page(PageMsg::Tick(elapsed_ms)), None) = (&msg, &self.pending_route) {
-            return self.page.handle(PageMsg::Tick(elapsed_ms), narration_words, &mut self.environment);
+            return self.page.handle(PageMsg::Tick(elapsed_ms), narration_words, &mut *self.environment);
         }
-        // `old_route` describes the whole page. The environment's route is the part that the simulator edits itself.
-        let (old_route, old_simulator_route) = (self.route(), self.environment.route.clone());
+        // `old_route` describes the whole page. That of `Runs` is the part that the simulator edits itself.
+        let (old_route, old_simulator_route) = (self.route(), self.page.runs.route.clone());
         let selection_before = self.page.protocol_view.selected();
         let (was_loading_link, overlay_before) = (self.pending_route.is_some(), self.page.view_state.overlay());
         let was_awaiting_lesson = self.awaits_lesson();
@@ -78,7 +78,7 @@ impl App {
         }
         // A new chapter or selection rewrites the current entry. Loading also sets both, but keeps the URL as given.
         if cause != RouteCause::Load
-            && (old_simulator_route != self.environment.route || selection_before != self.page.protocol_view.selected())
+            && (old_simulator_route != self.page.runs.route || selection_before != self.page.protocol_view.selected())
         {
             self.history.replace(&new_route);
         }
@@ -126,7 +126,7 @@ impl App {
             AppMsg::Go(place) => self.navigate(NavigationMsg::Go(place)),
             AppMsg::Blurred => return None,
             AppMsg::LinkPasted(link)
-                if let Some(stored_run) = StoredRun::matching_link(&Route::parse(&link), &self.environment) =>
+                if let Some(stored_run) = StoredRun::matching_link(&Route::parse(&link), &*self.environment) =>
             {
                 self.open_stored(stored_run);
             }
@@ -147,8 +147,8 @@ impl App {
                     return None;
                 }
                 // The address bar is updated lazily, so the tab's storage may have a later form of this entry.
-                let latest_entry = unwritten::catch_up(&entry, &self.environment);
-                unwritten::leave_current_entry(&mut self.environment);
+                let latest_entry = unwritten::catch_up(&entry, &*self.environment);
+                unwritten::leave_current_entry(&mut *self.environment);
                 // The browser still has the outdated form of this entry, so the latest form is pending again.
                 self.history.propose(latest_entry.clone());
                 self.return_to(&latest_entry);
@@ -161,7 +161,7 @@ impl App {
             AppMsg::RetryLessons => self.place_states.download = LessonDownload::Requested,
             AppMsg::SkipLessons => self.continue_walkthrough(),
             AppMsg::Practice(msg) => {
-                if let Some(request) = self.place_states.practice.update(msg, &mut self.environment) {
+                if let Some(request) = self.place_states.practice.update(msg, &mut *self.environment) {
                     self.open_practice(request.into());
                 }
             }
@@ -173,7 +173,7 @@ impl App {
                 };
                 // A claim only stores which student is working on the assignment, so it needs no redraw.
                 let needs_redraw = !matches!(msg, AssignmentMsg::Solve(SolveMsg::ClaimChallenges));
-                if let Some(next_page) = assignments.update(msg, page, lessons, &mut self.environment) {
+                if let Some(next_page) = assignments.update(msg, page, lessons, &mut *self.environment) {
                     self.open_practice(next_page.into());
                 }
                 return needs_redraw.then_some(cause);
@@ -201,12 +201,12 @@ impl App {
             self.navigate(NavigationMsg::Go(Place::Sandbox));
             cause = RouteCause::Navigation;
         }
-        (self.page.handle(msg, narration_words, &mut self.environment) == Redraw::All).then_some(cause)
+        (self.page.handle(msg, narration_words, &mut *self.environment) == Redraw::All).then_some(cause)
     }
 
     /// Discards the downloaded lessons, which are in the old language, and rebuilds the text on screen.
     fn change_language(&mut self, language_code: &str) {
-        self.environment.route.other_parameters.set("lang", Some(language_code));
+        self.page.runs.route.other_parameters.set("lang", Some(language_code));
         self.page.lesson_tracker.lessons = LoadedLessons::default();
         self.place_states.download = if self.page.lesson_player.open_course().is_some() {
             LessonDownload::Requested

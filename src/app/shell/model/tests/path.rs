@@ -3,7 +3,6 @@
 use super::Visit;
 use super::lessons::{LESSONS, lesson_named, node};
 use super::tab::BrowserTab;
-use crate::app::common::model::environment::{PageEnvironment, Slot};
 use crate::app::common::model::next_step::NextStep;
 use crate::app::common::model::route::{Route, Screen};
 use crate::app::panels::protocol_view::model::contents::run_table;
@@ -15,7 +14,7 @@ use crate::app::stage::cluster::view::clients::NamedClient;
 use crate::app::stage::node_table::view::columns::LogSpace;
 use crate::app::stage::playback::model::player::PlaybackMsg;
 use crate::app::stage::run::model::effect::Effect;
-use crate::app::stage::run::model::lesson_player::{ChallengeMsg, LessonMsg};
+use crate::app::stage::run::model::lesson_player::{ChallengeMsg, FINISHED_LESSONS_KEY, LessonMsg};
 use crate::app::stage::run::model::view_state::ViewMsg;
 use crate::lesson::challenge::Challenge;
 use crate::lesson::{Course, Stage, StudentResponse, path};
@@ -218,7 +217,7 @@ fn chapters_seen(visit: &mut Visit, lesson: &str) -> Vec<(usize, bool)> {
 #[test]
 fn only_a_student_who_has_finished_the_story_skips_what_repeats_it() {
     let mut student = Visit::new("");
-    student.browser.write(Slot::Lessons, "invent-raft");
+    student.browser.set_item(FINISHED_LESSONS_KEY, Some("invent-raft"));
     let mut skipped = Vec::new();
     for lesson in ["who-leads", "log-repair", "what-a-node-knows", "no-answer"] {
         let (own, all) = (chapters_seen(&mut student, lesson), chapters_seen(&mut Visit::new(""), lesson));

@@ -1,5 +1,6 @@
 //! [`Visit`], which drives a [`Page`] as the user would.
 
+use crate::app::common::model::route::{Route, Subject};
 use crate::app::common::model::test_storage::{Origin, Storage};
 use crate::app::panels::protocol_view::model::contents::{Contents, Widths};
 use crate::app::shell::model::message::PageMsg;
@@ -29,6 +30,17 @@ pub fn begin_run(run: Run) -> Effect {
     Effect::Begin(Box::new(run))
 }
 
+impl Page {
+    /// Opens the run in a URL fragment, or else the last saved run, or else a new one.
+    pub fn new(fragment: &str, browser: &mut Storage) -> Self {
+        let mut route = Route::default();
+        route.set_fragment(fragment);
+        let mut page = Self::empty(route, browser);
+        page.start(browser);
+        page
+    }
+}
+
 impl Visit {
     /// A first visit.
     pub fn new(fragment: &str) -> Self {
@@ -45,23 +57,23 @@ impl Visit {
     }
 
     pub fn open(mut browser: Storage, fragment: &str) -> Self {
-        browser.fragment = fragment.into();
         Self { page: Page::new(fragment, &mut browser), browser }
     }
 
     pub fn reload(&mut self) {
         self.send(PageMsg::Unload);
-        self.page = Page::new(&self.browser.fragment.clone(), &mut self.browser);
-        if let Some((name, start)) = self.browser.lesson.clone() {
-            self.start_lesson(&name, start);
+        let route = self.page.runs.route.clone();
+        self.page = Page::empty(route.clone(), &self.browser);
+        self.page.start(&mut self.browser);
+        if let Subject::Lesson(link) = route.subject {
+            self.start_lesson(&link.name, link.start().unwrap());
         }
         self.settle();
     }
 
     /// Loads the page in the same tab, from a URL that names nothing.
     pub fn return_without_link(&mut self) {
-        let Storage { local, session, .. } = self.browser.clone();
-        *self = Self::open(Storage { local, session, ..Storage::default() }, "");
+        self.page = Page::new("", &mut self.browser);
     }
 
     /// Goes past the sentences that a lesson is telling, to its question or its result.
@@ -74,7 +86,7 @@ impl Visit {
 
     /// Changes the fragment of the URL.
     pub fn navigate(&mut self, fragment: &str) {
-        self.browser.fragment = fragment.into();
+        self.page.runs.route.set_fragment(fragment);
         self.send(Effect::Runs(RunsMsg::Address(fragment.into())));
     }
 

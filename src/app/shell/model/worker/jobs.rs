@@ -1,7 +1,7 @@
 //! Shares the page's one web worker between four features: *What if?*, *Find a violation* (`Page::violation_search`), the state
 //! editor's search for a run that leads to its table, and the sampling of election outcomes.
 //!
-//! [`PageEnvironment::hunt`] sends the worker a task, which replaces the running one. An empty task stops it.
+//! [`PageEnvironment::send_worker_task`] sends the worker a task, which replaces the running one. An empty task stops it.
 
 use crate::app::common::model::environment::PageEnvironment;
 use crate::app::common::model::route::Screen;
@@ -35,7 +35,7 @@ pub fn update_violation_search(page: &mut Page, msg: FindViolationMsg, environme
         page.view_state.show(Overlay::Screen(Screen::WhatIf));
     }
     if let Some(task) = page.runs.session().and_then(|session| page.violation_search.handle(msg, &session.run())) {
-        environment.hunt(&task);
+        environment.send_worker_task(&task);
     }
 }
 
@@ -53,7 +53,7 @@ pub fn schedule_jobs(page: &mut Page, environment: &mut dyn PageEnvironment) {
     if is_what_if_busy {
         page.violation_search.stop();
     } else if (page.navigation.is_tab_hidden || screen != Some(Screen::WhatIf)) && page.violation_search.stop() {
-        environment.hunt("");
+        environment.send_worker_task("");
     }
     let context = page.context();
     let is_protocol_view = context.view_state.is_protocol_view;

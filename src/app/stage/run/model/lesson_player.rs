@@ -5,12 +5,15 @@
 //! Resuming restores the lesson's own run.
 
 use super::rhythm::Pacing;
-use crate::app::common::model::environment::{PageEnvironment, Slot};
+use crate::app::common::model::environment::PageEnvironment;
 use crate::app::stage::cluster::view::narrated::NarratedMessages;
 use crate::label;
 use crate::lesson::beat::Beat;
 use crate::lesson::{Course, Lesson, Origin, StudentResponse};
 use crate::session::Session;
+
+/// The storage key for the names of the finished lessons, separated by spaces.
+pub const FINISHED_LESSONS_KEY: &str = "lessons.1";
 
 /// A message for the lesson player.
 #[derive(Clone, Debug)]
@@ -180,7 +183,7 @@ pub fn missing_lesson_text(origin: &Origin) -> Option<String> {
 /// The lessons whose chapters have been read.
 #[must_use]
 pub fn finished_lessons(environment: &dyn PageEnvironment) -> Vec<String> {
-    environment.read(Slot::Lessons).unwrap_or_default().split_whitespace().map(str::to_owned).collect()
+    environment.item(FINISHED_LESSONS_KEY).unwrap_or_default().split_whitespace().map(str::to_owned).collect()
 }
 
 /// A button of a lesson's [challenge](crate::lesson::challenge::Challenge).

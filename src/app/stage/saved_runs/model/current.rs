@@ -8,6 +8,7 @@ use super::opening::{Progress, Replay};
 use super::store::{EncodedRun, SaveState, SavedRun};
 use super::{input, store};
 use crate::app::common::model::environment::PageEnvironment;
+use crate::app::common::model::route::Route;
 use crate::scenario::Run;
 use crate::scenario::link::LinkError;
 use crate::session::{SavedBranch, Session};
@@ -66,6 +67,9 @@ pub enum RunsMsg {
 /// The current run, the run that is being opened, and the runs to which the user can return.
 #[derive(Clone, Debug)]
 pub struct Runs {
+    /// The part of the URL that names what is on the stage, with the visitor's parameters, such as `lang`. The shell
+    /// decides when a change reaches the address bar.
+    pub route: Route,
     current: CurrentRun,
     is_guest: bool,
     /// Whether the guest is an attempt at a lesson's task, which is stored with that task.
@@ -90,9 +94,16 @@ pub struct Runs {
     replacement_count: u64,
 }
 
-impl Default for Runs {
-    fn default() -> Self {
+/// Whether a text contains a scenario, a backup or a link to a run.
+#[must_use]
+pub fn is_run(text: &str) -> bool {
+    input::branches(text).is_ok()
+}
+
+impl Runs {
+    pub fn new(route: Route) -> Self {
         Self {
+            route,
             current: CurrentRun::Opening,
             is_guest: false,
             is_attempt: false,
@@ -107,15 +118,7 @@ impl Default for Runs {
             replacement_count: 0,
         }
     }
-}
 
-/// Whether a text contains a scenario, a backup or a link to a run.
-#[must_use]
-pub fn is_run(text: &str) -> bool {
-    input::branches(text).is_ok()
-}
-
-impl Runs {
     /// The current run, or the reason why there is none.
     #[must_use]
     pub const fn current(&self) -> &CurrentRun {
@@ -425,7 +428,7 @@ impl Runs {
         }
         let (_, source, _) = self.pending_replay.take()?;
         if source == Source::Address {
-            environment.clear_address();
+            self.route.clear();
         }
         if self.session().is_none() {
             if source == Source::Storage {
@@ -506,7 +509,7 @@ impl Runs {
         });
         save_state.touch();
         self.set_current(OpenRun { session: Box::new(session), is_guest: false, save_state });
-        environment.clear_address();
+        self.route.clear();
         self.save(environment);
     }
 
@@ -520,7 +523,7 @@ impl Runs {
     /// From a guest or an invalid link, returns to the user's own run. From that run, returns to the previous one.
     fn go_back(&mut self, environment: &mut dyn PageEnvironment) -> Option<Notice> {
         self.pending_replay = None;
-        environment.clear_address();
+        self.route.clear();
         if self.is_guest || self.session().is_none() {
             self.current = CurrentRun::Opening;
             return self.open_own_run(environment);
@@ -558,7 +561,7 @@ impl Runs {
     /// run is not lost. Returns false only for the first of consecutive failures, so that the user is warned once.
     pub fn save(&mut self, environment: &mut dyn PageEnvironment) -> bool {
         let Some(encoded_run) = self.session().map(EncodedRun::of) else { return true };
-        environment.hand_over(encoded_run.link());
+        environment.set_run_for_crash_screen(encoded_run.link());
         if self.is_guest {
             return true;
         }
@@ -566,7 +569,7 @@ impl Runs {
         self.save_state.save(encoded_run, environment);
         // Otherwise a reload would show the sender's run again instead of the edited one.
         if is_new && self.is_from_address && self.save_state.survives_reload(environment) {
-            environment.clear_address();
+            self.route.clear();
         }
         had_failed || !self.save_state.has_failed()
     }

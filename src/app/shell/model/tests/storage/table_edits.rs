@@ -1,5 +1,6 @@
 //! Edits of a state table lose no work.
 
+use crate::app::common::model::route::Subject;
 use crate::app::common::model::test_storage::Origin;
 use crate::app::panels::documents::model::state::DocumentMsg;
 use crate::app::panels::state_editor::model::cells::is_cell_block;
@@ -214,13 +215,13 @@ fn the_link_stays_in_the_url_if_the_tab_can_store_nothing() {
     let mut tab = Visit::at(&Origin::default(), LINK);
     tab.browser.tab_item_max = Some(0);
     tab.write_cell(0, Column::Log, "1");
-    assert_eq!(tab.browser.fragment, LINK);
+    assert_eq!(tab.page.runs.route.fragment, LINK);
 }
 
 #[test]
 fn the_editor_reopens_over_a_lesson() {
     let mut tab = Visit::with(&Origin::default());
-    tab.browser.lesson = Some(("who-leads".into(), LessonStart::default()));
+    tab.page.runs.route = Subject::chapter("who-leads", LessonStart::default()).into();
     tab.reload();
     tab.show(Overlay::STATE_EDITOR);
     tab.write_logs(LOGS);

@@ -1,5 +1,6 @@
 //! Edits of a walkthrough lose no work and never move the correct answer.
 
+use crate::app::common::model::route::Subject;
 use crate::app::common::model::test_storage::Origin;
 use crate::app::panels::documents::model::history::Direction;
 use crate::app::panels::documents::model::state::DocumentMsg;
@@ -236,7 +237,7 @@ fn share_defaults_to_the_displayed_content() {
         (tab.page.shared_walkthrough().map(|it| it.steps[0].note.clone()), tab.page.shared_table().cloned())
     };
     let mut tab = draft(&["secret"]);
-    tab.browser.lesson = Some(("two-leaders".into(), LessonStart::default()));
+    tab.page.runs.route = Subject::chapter("two-leaders", LessonStart::default()).into();
     tab.reload();
     assert_eq!((tab.course().name(), tab.page.view_state.overlay()), ("two-leaders", Overlay::None));
     assert_eq!(shared(&mut tab), (None, None));

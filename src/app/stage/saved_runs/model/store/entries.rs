@@ -3,20 +3,24 @@
 //! Each run is one *entry* with its own key, so a save is one atomic write, and tabs never rewrite each other's runs.
 //!
 //! Older versions of the page may share the storage. They keep bare links in two *legacy* items: the latest run in
-//! [`Slot::Run`], and the others in [`Slot::Earlier`]. Those links are listed as entries too, without being moved.
+//! [`LEGACY_RUN_KEY`], and the others in [`LEGACY_RUNS_KEY`]. Those links are listed as entries too, without being moved.
 //! Their ids are derived from the links, and a real entry with the same id supersedes them.
 //!
-//! Each save also copies its link to `Slot::Run`, the *mirror*, so that an older version opens the latest run. The
+//! Each save also copies its link to `LEGACY_RUN_KEY`, the *mirror*, so that an older version opens the latest run. The
 //! mirror is therefore either such a copy, or a run that an older version has saved and that exists nowhere else.
 
 use super::encoded_run::EncodedRun;
 use crate::app::common::model::checksum::checksum;
-use crate::app::common::model::environment::{PageEnvironment, Slot};
+use crate::app::common::model::environment::PageEnvironment;
 use serde::{Deserialize, Serialize};
 use std::cmp::Reverse;
 
 /// The key of an entry is this prefix and the run's id.
 const RUN_KEY_PREFIX: &str = "run.2.";
+/// The link of the latest run.
+const LEGACY_RUN_KEY: &str = "run.1";
+/// The links of the other runs of version 1.0, one per line.
+const LEGACY_RUNS_KEY: &str = "earlier.1";
 /// The time of a save has its own key, because earlier versions reject a run with an unknown field.
 const DATE_KEY_PREFIX: &str = "run-date.1.";
 
@@ -82,7 +86,7 @@ impl Entry {
 /// The content of the storage at one instant.
 pub(super) struct Entries {
     pub(super) newest_first: Vec<Entry>,
-    /// The link in [`Slot::Run`].
+    /// The link in [`LEGACY_RUN_KEY`].
     mirror_link: String,
     /// Whether the mirror is the only copy of a run.
     is_mirror_only_copy: bool,
@@ -93,7 +97,7 @@ impl Entries {
     pub(super) fn read(environment: &dyn PageEnvironment) -> Self {
         let mut newest_first: Vec<Entry> = environment.items().into_iter().filter_map(Entry::parse).collect();
         newest_first.sort_by_key(|entry| (Reverse(entry.sequence), entry.id.clone()));
-        let mirror_link = environment.read(Slot::Run).unwrap_or_default();
+        let mirror_link = environment.item(LEGACY_RUN_KEY).unwrap_or_default();
         let (mirror_checksum, mirror_id) = (checksum(&mirror_link), legacy_id(&mirror_link));
         let is_mirror_only_copy = !mirror_link.is_empty()
             && !newest_first.iter().any(|entry| {
@@ -102,8 +106,7 @@ impl Entries {
         if is_mirror_only_copy {
             newest_first.insert(0, Entry::from_legacy_link(&mirror_link));
         }
-        // Lines with a tab are not links: the default `PageEnvironment::items` keeps its keys and values there.
-        for link in environment.read(Slot::Earlier).unwrap_or_default().lines().filter(|line| !line.contains('\t')) {
+        for link in environment.item(LEGACY_RUNS_KEY).unwrap_or_default().lines() {
             let legacy_entry = Entry::from_legacy_link(link);
             if !link.is_empty() && !newest_first.iter().any(|entry| entry.id == legacy_entry.id) {
                 newest_first.push(legacy_entry);
@@ -146,7 +149,7 @@ impl Entries {
         let displaced_value =
             || StoredValue { sequence: sequence - 1, replaces: None, run: EncodedRun::of_link(&self.mirror_link) };
         if displaced_id.is_none_or(|mirror_id| write_value(&mirror_id, &displaced_value(), environment)) {
-            environment.write(Slot::Run, encoded_run.link());
+            environment.set_item(LEGACY_RUN_KEY, Some(encoded_run.link()));
         }
         true
     }
@@ -154,14 +157,14 @@ impl Entries {
     /// Deletes a run. Its legacy copies go first, because they would otherwise reappear in the list. Returns false if
     /// the storage refuses.
     pub(super) fn remove(entry: &Entry, environment: &mut dyn PageEnvironment) -> bool {
-        let mirror_link = environment.read(Slot::Run).unwrap_or_default();
+        let mirror_link = environment.item(LEGACY_RUN_KEY).unwrap_or_default();
         let is_mirrored = entry.supersedes(&mirror_link, &legacy_id(&mirror_link))
             || entry.replaced_mirror_checksum == Some(checksum(&mirror_link));
-        let legacy_links = environment.read(Slot::Earlier).unwrap_or_default();
+        let legacy_links = environment.item(LEGACY_RUNS_KEY).unwrap_or_default();
         let (copies, other_links): (Vec<_>, Vec<_>) =
             legacy_links.lines().partition(|line| legacy_id(line) == entry.id);
-        (!is_mirrored || environment.write(Slot::Run, ""))
-            && (copies.is_empty() || environment.write(Slot::Earlier, &other_links.join("\n")))
+        (!is_mirrored || environment.set_item(LEGACY_RUN_KEY, Some("")))
+            && (copies.is_empty() || environment.set_item(LEGACY_RUNS_KEY, Some(&other_links.join("\n"))))
             && environment.set_item(&format!("{RUN_KEY_PREFIX}{}", entry.id), None)
             && (saved_ms(&entry.id, environment).is_none()
                 || environment.set_item(&format!("{DATE_KEY_PREFIX}{}", entry.id), None))

@@ -203,10 +203,10 @@ pub fn backup(session: &Session) -> Vec<String> {
 
 /// Updates a tab that version 1.3 has left in a lesson. That version recorded the lesson's run as the one to reopen,
 /// and the user's own run under another key.
-pub(crate) fn migrate_tab(environment: &mut dyn PageEnvironment) {
+pub(crate) fn migrate_tab(is_in_lesson: bool, environment: &mut dyn PageEnvironment) {
     const LEGACY_SANDBOX_KEY: &str = "sandbox.1";
     let Some(id) = environment.tab_item(LEGACY_SANDBOX_KEY).filter(|id| !id.is_empty()) else { return };
-    if environment.has_parameter("lesson") {
+    if is_in_lesson {
         environment.set_tab_item(TAB_RUN_ID_KEY, &id);
     }
     environment.set_tab_item(LEGACY_SANDBOX_KEY, "");

@@ -265,9 +265,13 @@ async function offerUpdate(previous) {
 
 /** Puts the run into the URL before a reload, unless it is stored. */
 function preserveRun() {
-  let kept = "";
-  try { kept = localStorage.getItem("raftwerk.run.1"); } catch { /* It keeps nothing. */ }
-  if (fragment && kept !== fragment) history.replaceState(null, "", new URL(`#${fragment}`, location.href));
+  let savedLink = "";
+  try {
+    // The entry that this tab reopens. Its current branch comes first.
+    const entry = localStorage.getItem(`raftwerk.run.2.${sessionStorage.getItem("raftwerk.run")}`);
+    savedLink = JSON.parse(entry ?? "").run.raftwerk_branches[0].link;
+  } catch { /* Nothing is stored. */ }
+  if (fragment && savedLink !== fragment) history.replaceState(null, "", new URL(`#${fragment}`, location.href));
 }
 
 const isTrap = (error) => error instanceof WebAssembly.RuntimeError;

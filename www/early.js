@@ -43,6 +43,7 @@ if (!location.hash) {
   const isLink = ["lesson", "practice", "assignment", "election", "embed", "screen", "experiment", "view"].some((name) => asked.has(name));
   let isFirst = !location.hash && !isLink && history.state === null;
   try { isFirst = isFirst && ["run", "lessons", "last-lesson", "lesson.1.who-leads"].every((name) => localStorage.getItem(`raftwerk.${name}.1`) === null); } catch { /* It keeps nothing. */ }
+  try { isFirst = isFirst && !Object.keys(localStorage).some((key) => key.startsWith("raftwerk.run.2.")); } catch { /* It keeps nothing. */ }
   try { isFirst = isFirst && ["screen", "shown-sandbox"].every((name) => sessionStorage.getItem(`raftwerk.${name}.1`) === null); } catch { /* It keeps nothing. */ }
   document.documentElement.classList.toggle("again", !isFirst);
   // An embed and a presentation have no header, not even before the program arrives.

@@ -67,7 +67,7 @@ for (const [name, launch] of Object.entries(engines)) {
     test(`${name}, ${language}: an election, a crash, a way back, a write, a cut, a reload`, { skip }, (context) => withPage(context, launch, async (page) => {
       await page.go(`${server.address}?lang=${language}`);
       // Whoever has been here before sees no lesson first.
-      await page.run("() => { localStorage.setItem('raftwerk.lessons.1', ''); localStorage.removeItem('raftwerk.run.1'); }");
+      await page.run("() => { localStorage.clear(); localStorage.setItem('raftwerk.lessons.1', ''); }");
       await page.go(`${server.address}?lang=${language}&again`);
       await ready(page);
       await press(page, "button", words.begin);
@@ -97,8 +97,8 @@ for (const [name, launch] of Object.entries(engines)) {
       await ask(page, "play");
       await wait("one leader", () => page.run("() => document.querySelectorAll('.node.leader').length === 1"));
       await ask(page, "pause");
-      const kept = await page.run("() => localStorage.getItem('raftwerk.run.1')");
-      assert.match(kept, /^1\./);
+      const kept = await page.run("() => localStorage.getItem('raftwerk.run.2.' + sessionStorage.getItem('raftwerk.run'))");
+      assert.match(kept, /"link":"1\./);
       await page.go(`${server.address}?lang=${language}`);
       await ready(page);
       await wait("the stored run", () => page.run("() => !!document.querySelector('.node.leader') && !!document.querySelector('.node-table [data-term]')"));

@@ -8,6 +8,7 @@ use crate::app::common::model::route::{Parameters, Route, Screen, Subject};
 use crate::app::shell::model::documents::has_shown_document;
 use crate::app::shell::model::places::Place;
 use crate::app::stage::run::model::lesson_player::FINISHED_LESSONS_KEY;
+use crate::app::stage::saved_runs::model::store::has_saved_run;
 
 /// The storage key for the URL query of the unfinished lesson that the user worked on last.
 const LAST_LESSON_KEY: &str = "last-lesson.1";
@@ -32,7 +33,7 @@ impl App {
             return route;
         }
         // A new user has neither a saved run nor a finished lesson.
-        let is_new_user = ["run.1", FINISHED_LESSONS_KEY].into_iter().all(|key| environment.item(key).is_none());
+        let is_new_user = !has_saved_run(environment) && environment.item(FINISHED_LESSONS_KEY).is_none();
         let old_lesson_query =
             environment.item(OLD_FIRST_LESSON_KEY).filter(|_| is_new_user).map(|_| "?lesson=who-leads".to_owned());
         match environment.item(LAST_LESSON_KEY).or(old_lesson_query).map(|query| Route::parse(&query).subject) {

@@ -2,12 +2,12 @@
 //!
 //! Each run is one *entry* with its own key, so a save is one atomic write, and tabs never rewrite each other's runs.
 //!
-//! Older versions of the page may share the storage. They keep bare links in two *legacy* items: the latest run in
-//! [`LEGACY_RUN_KEY`], and the others in [`LEGACY_RUNS_KEY`]. Those links are listed as entries too, without being moved.
-//! Their ids are derived from the links, and a real entry with the same id supersedes them.
+//! Version 1 kept bare links in two *legacy* items, which a tab of that version may still write. Those links are listed
+//! as entries too. Their ids are derived from the links, and a real entry with the same id supersedes them.
 //!
-//! Each save also copies its link to `LEGACY_RUN_KEY`, the *mirror*, so that an older version opens the latest run. The
-//! mirror is therefore either such a copy, or a run that an older version has saved and that exists nowhere else.
+//! Version 1.0 kept its latest run in [`LEGACY_RUN_KEY`], the *mirror*, and 1.1 to 1.10 copied each save there. The
+//! mirror is therefore either a copy of an entry, or a run that exists nowhere else. The next save removes it: a copy
+//! would otherwise appear as a run of its own once its entry has been edited.
 
 use super::encoded_run::EncodedRun;
 use crate::app::common::model::checksum::checksum;
@@ -17,7 +17,7 @@ use std::cmp::Reverse;
 
 /// The key of an entry is this prefix and the run's id.
 const RUN_KEY_PREFIX: &str = "run.2.";
-/// The link of the latest run.
+/// The mirror.
 const LEGACY_RUN_KEY: &str = "run.1";
 /// The links of the other runs of version 1.0, one per line.
 const LEGACY_RUNS_KEY: &str = "earlier.1";
@@ -30,9 +30,8 @@ const DATE_KEY_PREFIX: &str = "run-date.1.";
 struct StoredValue {
     /// Orders the runs by their last save.
     sequence: u32,
-    /// The checksum of the link that was in the mirror before this save. The mirror is updated in a second write, which
-    /// can fail or reach another tab late. A mirror with this checksum is thus only stale, and not an older version's
-    /// run.
+    /// The checksum of the link that was in the mirror before this save. The mirror is changed in a second write, which
+    /// can fail or reach another tab late. A mirror with this checksum is thus only stale, and not a run of its own.
     replaces: Option<u32>,
     run: EncodedRun,
 }
@@ -54,6 +53,11 @@ fn legacy_id(link: &str) -> String {
 /// Writes one entry. Returns false if the storage refuses.
 fn write_value(id: &str, value: &StoredValue, environment: &mut dyn PageEnvironment) -> bool {
     serde_json::to_string(value).is_ok_and(|text| environment.set_item(&format!("{RUN_KEY_PREFIX}{id}"), Some(&text)))
+}
+
+/// Whether any version has saved a run in this browser, even a blank or an unreadable one.
+pub fn has_saved_run(environment: &dyn PageEnvironment) -> bool {
+    environment.items().iter().any(|(key, _)| key.starts_with(RUN_KEY_PREFIX) || key == LEGACY_RUN_KEY)
 }
 
 /// When a run was last saved, in milliseconds since 1970.
@@ -134,12 +138,13 @@ impl Entries {
 
     /// Saves a run as the most recent one. If this returns false, nothing was written.
     pub(super) fn write(&self, id: &str, encoded_run: &EncodedRun, environment: &mut dyn PageEnvironment) -> bool {
-        // If the mirror is the only copy of another run, that run gets an entry before the mirror is overwritten.
+        // If the mirror is the only copy of another run, that run gets an entry before the mirror is removed.
         // One sequence number is left free for it.
         let sequence = self.last_sequence().saturating_add(2);
         let displaced_id =
             Some(legacy_id(&self.mirror_link)).filter(|mirror_id| self.is_mirror_only_copy && mirror_id != id);
-        let replaces = displaced_id.is_none().then(|| checksum(&self.mirror_link));
+        let has_mirror = !self.mirror_link.is_empty();
+        let replaces = (has_mirror && displaced_id.is_none()).then(|| checksum(&self.mirror_link));
         if !write_value(id, &StoredValue { sequence, replaces, run: encoded_run.clone() }, environment) {
             return false;
         }
@@ -148,8 +153,8 @@ impl Entries {
         }
         let displaced_value =
             || StoredValue { sequence: sequence - 1, replaces: None, run: EncodedRun::of_link(&self.mirror_link) };
-        if displaced_id.is_none_or(|mirror_id| write_value(&mirror_id, &displaced_value(), environment)) {
-            environment.set_item(LEGACY_RUN_KEY, Some(encoded_run.link()));
+        if has_mirror && displaced_id.is_none_or(|mirror_id| write_value(&mirror_id, &displaced_value(), environment)) {
+            environment.set_item(LEGACY_RUN_KEY, None);
         }
         true
     }
@@ -163,7 +168,7 @@ impl Entries {
         let legacy_links = environment.item(LEGACY_RUNS_KEY).unwrap_or_default();
         let (copies, other_links): (Vec<_>, Vec<_>) =
             legacy_links.lines().partition(|line| legacy_id(line) == entry.id);
-        (!is_mirrored || environment.set_item(LEGACY_RUN_KEY, Some("")))
+        (!is_mirrored || environment.set_item(LEGACY_RUN_KEY, None))
             && (copies.is_empty() || environment.set_item(LEGACY_RUNS_KEY, Some(&other_links.join("\n"))))
             && environment.set_item(&format!("{RUN_KEY_PREFIX}{}", entry.id), None)
             && (saved_ms(&entry.id, environment).is_none()

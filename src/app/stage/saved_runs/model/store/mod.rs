@@ -12,6 +12,7 @@ use crate::app::common::model::environment::PageEnvironment;
 use crate::scenario::Run;
 use crate::session::Session;
 pub(crate) use encoded_run::EncodedRun;
+pub use entries::has_saved_run;
 use entries::{Entries, Entry};
 
 /// The key, in the browser tab's own storage, of the id of the run to reopen after a reload.

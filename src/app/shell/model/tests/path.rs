@@ -3,6 +3,7 @@
 use super::Visit;
 use super::lessons::{LESSONS, lesson_named, node};
 use super::tab::BrowserTab;
+use crate::app::common::model::environment::PageEnvironment;
 use crate::app::common::model::next_step::NextStep;
 use crate::app::common::model::route::{Route, Screen};
 use crate::app::panels::protocol_view::model::contents::run_table;

@@ -215,7 +215,7 @@ fn the_link_stays_in_the_url_if_the_tab_can_store_nothing() {
     let mut tab = Visit::at(&Origin::default(), LINK);
     tab.browser.tab_item_max = Some(0);
     tab.write_cell(0, Column::Log, "1");
-    assert_eq!(tab.page.runs.route.fragment, LINK);
+    assert_eq!(tab.page.runs.route.hash(), LINK);
 }
 
 #[test]

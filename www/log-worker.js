@@ -35,8 +35,7 @@ function sources(files) {
   });
 }
 
-// Tabs of version 1.3 send the name of the program instead of its URLs.
-addEventListener("message", async ({ data: { files, patterns, mail, program: name, js = `./${name}.js`, wasm = `./${name}_bg.wasm` } }) => {
+addEventListener("message", async ({ data: { files, patterns, mail, js, wasm } }) => {
   let isLoaded = false;
   try {
     const program = Reflect.get(globalThis, "bindings") ?? await import(js);

@@ -2,7 +2,7 @@
 // Reads the output of crates/course/examples/solutions.rs. See "Recorded results" in docs/reference/promises.md.
 
 import assert from "node:assert/strict";
-import { readFileSync } from "node:fs";
+import { readdirSync, readFileSync } from "node:fs";
 import { text } from "node:stream/consumers";
 import { act, button, launch, menu, moment, node, open, serve, skipBeats } from "../e2e/browser.mjs";
 import { checksum, grade } from "../e2e/grading.mjs";
@@ -16,7 +16,8 @@ const runs = (await text(process.stdin)).trim().split("\n").map((line) => {
   const [id, link] = line.split(" ");
   return { id, link, lesson: id.split("/")[0] };
 });
-const words = JSON.parse(readFileSync(`${directory}/lessons/en.json`, "utf8"));
+const wordsFile = readdirSync(`${directory}/lessons`).find((name) => /^en(-[0-9a-f]{16})?\.json$/.test(name));
+const words = JSON.parse(readFileSync(`${directory}/lessons/${wordsFile}`, "utf8"));
 const [server, browser] = [await serve(directory), await launch()];
 
 /** @param {string} value */

@@ -1,8 +1,8 @@
 // How long a hunt takes in the page's worker: for each rule that is switched off, until a broken promise is found and until its run is small.
 // Two hunts at once, as there are two cores. RAFTWERK_SEEDS says how many seeds; 20 without it.
 
-import { readFile } from "node:fs/promises";
-import { launch, open, serve } from "./browser.mjs";
+import { readdir, readFile } from "node:fs/promises";
+import { launch, open, serve, site } from "./browser.mjs";
 import { Simulation } from "../../pkg/node.js";
 import { sized } from "../benchmarks/size.mjs";
 
@@ -15,15 +15,16 @@ const rules = {
   kraft: Object.keys(schema.$defs.KRaftRules.properties),
 };
 
+const workerScript = (await readdir(site)).find((name) => /^hunter-\w+\.js$/.test(name));
 const server = await serve();
 const browser = await launch();
 const { page } = await open(browser, server.address, { real: true });
 
 /** Seconds until something was found, until it was small, and how many acts were left; what took too long is infinite. */
-const hunt = (task) => page.evaluate((text) => new Promise((done, fail) => {
+const hunt = (task) => page.evaluate(([text, script]) => new Promise((done, fail) => {
   const { js, wasm } = document.querySelector("script[data-wasm]").dataset;
   const here = (path) => new URL(path, document.baseURI).href;
-  const worker = new Worker(here("hunter.js"), { type: "module" });
+  const worker = new Worker(here(script), { type: "module" });
   const start = performance.now();
   const result = { found: Infinity, small: Infinity, acts: Infinity };
   const end = () => { worker.terminate(); done(result); };
@@ -45,11 +46,11 @@ const hunt = (task) => page.evaluate((text) => new Promise((done, fail) => {
       clearTimeout(late);
       late = setTimeout(end, 20_000);
     }
-    if (news.acts !== undefined) result.acts = news.acts;
+    if (news.action_count !== undefined) result.acts = news.action_count;
     if (kind === "shrunk") { result.small = now - result.found; clearTimeout(late); end(); }
   });
   worker.postMessage({ js: here(js), wasm: here(wasm), assets: new Map(), task: text });
-}), JSON.stringify(task));
+}), [JSON.stringify(task), workerScript]);
 
 const median = (all) => [...all].sort((a, b) => a - b)[Math.floor(all.length / 2)];
 const seconds = (time) => (time === Infinity ? "too late" : `${time.toFixed(1)} s`);

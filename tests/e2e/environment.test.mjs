@@ -171,6 +171,42 @@ test("an update reloads only the tab that asks, and is offered to the first tab 
   }
 });
 
+test("an offline copy that used files without a hash is replaced, although the host has deleted them", async (t) => {
+  // The stand-in caches and answers as the service worker of version 1.3 did.
+  const folder = mkdtempSync(join(tmpdir(), "raftwerk-unhashed-"));
+  const oldFiles = {
+    "index.html": '<!doctype html><title>old</title><link rel="icon" href="data:,"><script>navigator.serviceWorker.register("offline.js")</script>',
+    "recorder.go": "old",
+    "offline.js": `
+      addEventListener("install", (event) => event.waitUntil(caches.open("raftwerk@" + registration.scope + " old").then((cache) => cache.addAll(["./", "recorder.go"]))));
+      addEventListener("fetch", (event) => event.respondWith(caches.match(event.request).then((response) => response ?? fetch(event.request))));`,
+  };
+  for (const [name, text] of Object.entries(oldFiles)) writeFileSync(join(folder, name), text);
+  const server = await serve(folder);
+  const visitor = await visit(t, "", { real: true, serviceWorkers: "allow" });
+  t.after(async () => { await server.close(); rmSync(folder, { recursive: true }); });
+  const page = await visitor.context().newPage();
+  await page.goto(server.address);
+  await installed(page);
+
+  rmSync(join(folder, "recorder.go"));
+  cpSync(site, folder, { recursive: true, filter: (path) => !/\.(gz|br)$/.test(path) });
+  assert.equal((await fetch(`${server.address}recorder.go`)).status, 404);
+  await page.reload();
+  assert.equal(await page.title(), "old");
+  await page.evaluate(async () => { await (await navigator.serviceWorker.ready).update(); });
+  await poll(page, async () => Boolean((await navigator.serviceWorker.ready).waiting));
+  // This is what the old page sends when the user accepts the update.
+  await page.evaluate(async () => (await navigator.serviceWorker.ready).waiting.postMessage("now"));
+  await poll(page, async () => {
+    const { waiting, active } = await navigator.serviceWorker.ready;
+    return !waiting && active.state === "activated";
+  });
+  await page.reload();
+  await button(page, "Settings").waitFor();
+  assert.match(await page.evaluate(async () => (await globalThis.fetchAsset("recorder.go")).text()), /package labrpc/);
+});
+
 test("every screen offers an update, and the offer outlasts notices and a reload", async (t) => {
   const { page, publish } = await visitCopies(t);
   const [home, practice] = [new URL(".", page.url()).href, await page.context().newPage()];

@@ -48,7 +48,7 @@ test("files are compressed for the clients that accept it", async () => {
 test("hashed files and the log reader are immutable, and a 304 repeats the caching headers", async () => {
   const hashed = readdirSync(site).filter((name) => /^(page|icon|raftwerk-page|raftwerk-logs)-.*\.(css|svg|js|wasm)$/.test(name));
   assert.equal(hashed.length, 6);
-  for (const name of [...hashed, "", "?lesson=two-leaders", "boot.js", "offline.js", "lessons/all.json", "besley-700.woff2"]) {
+  for (const name of [...hashed, "", "?lesson=two-leaders", "boot.js", "offline.js", "lessons/rules/raft.json", "besley-700.woff2"]) {
     const caching = hashed.includes(name) ? "public, max-age=31536000, immutable" : "no-cache";
     const { status, headers } = await get(name, { method: "HEAD" });
     assert.deepEqual([status, headers["cache-control"]], [200, caching], name);

@@ -12,8 +12,14 @@ export const assets = new Map(hashed.map((name) => [name.replace(/-[0-9a-f]{16}(
  */
 export const singleFile = Reflect.get(globalThis, "singleFile");
 
+/**
+ * The name under which the site has a file.
+ * @param {string} name
+ */
+export const siteName = (name) => assets.get(name) ?? name;
+
 /** @param {string} name */
-export const assetUrl = (name) => singleFile?.urlOf(name) ?? new URL(assets.get(name) ?? name, document.baseURI).href;
+export const assetUrl = (name) => singleFile?.urlOf(siteName(name)) ?? new URL(siteName(name), document.baseURI).href;
 
 /** @type {Map<string, Promise<Response>>} The downloads that began before the program asked for them. */
 const prefetched = new Map();

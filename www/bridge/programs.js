@@ -3,13 +3,13 @@
 // A worker of a `file:` page can load nothing: Chromium starts no module worker there, and WebKit lets a worker read no
 // blob. In the single file, the program's bindings are therefore part of the worker's script, and files are sent as bytes.
 
-import { assetUrl, singleFile } from "./assets.js";
+import { assetUrl, singleFile, siteName } from "./assets.js";
 
 /**
  * The URL of a file, or in the single file its content.
  * @param {string} name
  */
-export const forWorker = (name) => singleFile?.read(name) ?? assetUrl(name);
+export const forWorker = (name) => singleFile?.read(siteName(name)) ?? assetUrl(name);
 
 /**
  * Converts a module of wasm-bindgen, which imports nothing, to a script that sets `globalThis.bindings`.
@@ -34,7 +34,7 @@ const joinedUrls = {};
  */
 export function startWorker(script, bindings) {
   if (!singleFile) return new Worker(assetUrl(script), { type: "module" });
-  const [module, main] = [bindings, script].map(singleFile.read).map((bytes) => new TextDecoder().decode(bytes));
+  const [module, main] = [bindings, script].map(siteName).map(singleFile.read).map((bytes) => new TextDecoder().decode(bytes));
   joinedUrls[script] ??= URL.createObjectURL(new Blob([toScript(module), main], { type: "text/javascript" }));
   return new Worker(joinedUrls[script]);
 }

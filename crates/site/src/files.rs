@@ -31,11 +31,10 @@ pub(crate) fn on_demand_group(name: &str) -> Option<&str> {
     }
 }
 
-/// Whether the service worker lists a file for offline use. Of a file that is loaded on demand, it lists only the
-/// hashed copy. The page never loads type declarations, and has the demos of `lessons/rules/` compiled in.
+/// Whether the service worker lists a file for offline use. The page never loads type declarations, and has the
+/// demos of `lessons/rules/` compiled in.
 fn is_cached(name: &str) -> bool {
     !ONLINE_ONLY.contains(&name)
-        && (is_hashed(name) || on_demand_group(name).is_none())
         && !name.ends_with(".d.ts")
         && !name.starts_with("lessons/rules/")
         && !name.starts_with(LINKED_LESSONS)

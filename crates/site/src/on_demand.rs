@@ -9,16 +9,14 @@ impl Site {
     /// Adds the hashed names, and writes them into the scripts that load the files.
     pub fn hash_on_demand_files(&mut self) -> Result<()> {
         self.hash_log_reader()?;
-        self.add_hashed_copies()
+        self.hash_names()
     }
 
     /// Appends `?v=HASH` to each reference to a script whose name has no hash. A host such as GitHub Pages lets
     /// browsers cache every file for minutes, so a reload would otherwise run old scripts with a new `index.html`.
     pub fn version_script_urls(&mut self) -> Result<()> {
         // The service worker must keep its URL. Browsers check it for updates without using their cache.
-        let needs_version = |name: &str| {
-            name.ends_with(".js") && name != "offline.js" && !is_hashed(name) && on_demand_group(name).is_none()
-        };
+        let needs_version = |name: &str| name.ends_with(".js") && name != "offline.js" && !is_hashed(name);
         let scripts: Vec<_> = self.files.keys().filter(|name| needs_version(name)).cloned().collect();
         let version = content_hash(&scripts.iter().map(|name| &self.files[name]).collect::<Vec<_>>());
         let add_version = |text: &str| {
@@ -47,25 +45,26 @@ impl Site {
         self.replace("bridge/reader.js", LOG_READER, &stem)
     }
 
-    /// Copies each on-demand file to a hashed name. The files of a group, such as those of one language, share one
-    /// hash. The originals stay, because cached pages of version 1.3 request them.
-    fn add_hashed_copies(&mut self) -> Result<()> {
+    /// Adds a hash to the name of each on-demand file. The files of a group, such as those of one language, share one
+    /// hash.
+    fn hash_names(&mut self) -> Result<()> {
         let mut groups: BTreeMap<_, Vec<_>> = BTreeMap::new();
         for (name, content) in &self.files {
             if let Some((group, stem_and_extension)) = on_demand_group(name).zip(name.rsplit_once('.')) {
                 groups.entry(group).or_default().push((stem_and_extension, content));
             }
         }
-        let mut copies = BTreeMap::new();
+        let mut hashed_files = BTreeMap::new();
         for files in groups.into_values() {
             let hash = content_hash(&files);
             for ((stem, extension), content) in files {
-                copies.insert(format!("{stem}-{hash}.{extension}"), content.clone());
+                hashed_files.insert(format!("{stem}-{hash}.{extension}"), content.clone());
             }
         }
         // The placeholder in the script is a string in an array, and so supplies the outer quotes.
-        let joined_names = copies.keys().map(String::as_str).collect::<Vec<_>>().join("\",\"");
-        self.files.append(&mut copies);
+        let joined_names = hashed_files.keys().map(String::as_str).collect::<Vec<_>>().join("\",\"");
+        self.files.retain(|name, _| on_demand_group(name).is_none());
+        self.files.append(&mut hashed_files);
         self.replace("bridge/assets.js", "HASHED_FILES", &joined_names)
     }
 }
@@ -82,7 +81,7 @@ mod tests {
         let scripts = [("bridge/assets.js", "HASHED_FILES"), ("offline.js", r#"VERSION","FILES"#)];
         let mut site =
             Site { files: files.iter().chain(&scripts).map(|&(name, text)| (name.into(), text.into())).collect() };
-        site.add_hashed_copies().unwrap();
+        site.hash_names().unwrap();
         site.enable_offline().unwrap();
         site
     }
@@ -109,7 +108,7 @@ mod tests {
                 ("boot.js", r#"import("./bridge/assets.js"); register("offline.js"); assetUrl("hunter.js")"#),
                 ("offline.js", r#"["./","boot.js","bridge/assets.js"]"#),
                 ("bridge/assets.js", assets),
-                ("hunter.js", ""),
+                ("hunter-0123456789abcdef.js", ""),
                 ("page-0123456789abcdef.js", ""),
             ];
             let mut site = Site { files: files.map(|(name, text)| (name.into(), text.into())).into() };
@@ -123,12 +122,15 @@ mod tests {
     }
 
     #[test]
-    fn the_originals_stay_on_the_host_but_only_the_copies_are_cached() {
+    fn only_the_hashed_names_exist_and_the_service_worker_lists_them() {
         let site = build_site("lessons/zh.json");
-        let copies = files_listed_in(&site, "bridge/assets.js");
-        for (original, &copy) in FILES.into_iter().zip(&copies) {
-            assert_eq!(site.files[original], site.files[copy]);
+        let hashed_names = files_listed_in(&site, "bridge/assets.js");
+        assert_eq!(hashed_names.len(), FILES.len());
+        for (plain_name, &hashed_name) in FILES.into_iter().zip(&hashed_names) {
+            assert!(site.files.contains_key(hashed_name) && !site.files.contains_key(plain_name), "{plain_name}");
         }
-        assert_eq!(files_listed_in(&site, "offline.js")[1..], [&["./", "bridge/assets.js"], &copies[..]].concat());
+        // A missing file would make the installation fail, and with it the update of an older offline copy.
+        let cached_names = [&["./", "bridge/assets.js"], &hashed_names[..]].concat();
+        assert_eq!(files_listed_in(&site, "offline.js")[1..], cached_names);
     }
 }

@@ -53,8 +53,7 @@ fn escape_non_ascii(script: &str) -> String {
 }
 
 impl Site {
-    /// Builds the uncompressed archive. Files with equal contents, such as a hashed copy and its original, are stored
-    /// once.
+    /// Builds the uncompressed archive. Files with equal contents are stored once.
     fn archive(&self) -> Vec<u8> {
         let (mut file_listing, mut contents, mut offsets_by_content) = (String::new(), Vec::new(), BTreeMap::new());
         for (name, content) in &self.files {

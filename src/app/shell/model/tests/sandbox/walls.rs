@@ -40,7 +40,7 @@ fn a_bare_partition_lets_earlier_messages_through_and_the_page_says_so() {
     sandbox.click("Write");
     // A scenario file can contain the partition without the drops that the page adds.
     let session = sandbox.visit.page.runs.session_mut().unwrap();
-    session.perform_all(&commands(session, isolate)).unwrap();
+    session.act_all(&commands(session, isolate)).unwrap();
     sandbox.visit.page.refresh_text();
     assert_eq!(sandbox.crossing_count(), 4);
     let scene = sandbox.visit.page.scene.as_ref().unwrap();

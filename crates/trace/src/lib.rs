@@ -5,7 +5,6 @@
 
 use raftwerk_engine::raft;
 
-mod compat;
 pub mod trace;
 
 #[cfg(test)]

@@ -82,7 +82,6 @@ mod unwrap;
 mod verdict;
 mod violation;
 
-pub use crate::compat::trace::*;
 pub use clock::Clock;
 pub use coverage::{Check, Coverage};
 pub use elections::{Cause, Election, Interval, elections};

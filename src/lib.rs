@@ -4,7 +4,8 @@
 pub use raftwerk_core::{cause, decision, milestone, moves, outcome, practice, requests, setup};
 pub use raftwerk_core::{experiment, explain, hunt, lesson, scenario, session};
 pub use raftwerk_engine::{executor, raft, sim};
-pub use raftwerk_trace::trace;
+#[doc(inline)]
+pub use raftwerk_trace as trace;
 
 #[cfg(doctest)]
 #[doc = include_str!("../docs/reference/executors.md")]

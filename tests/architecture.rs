@@ -33,7 +33,7 @@ fn allowed_imports() -> BTreeMap<&'static str, Vec<&'static str>> {
 }
 
 /// The names that precede a module of the table in a path.
-const ROOTS: [&str; 5] = ["crate", "raftwerk", "raftwerk_core", "raftwerk_engine", "raftwerk_trace"];
+const ROOTS: [&str; 4] = ["crate", "raftwerk", "raftwerk_core", "raftwerk_engine"];
 
 /// Crates that only components and entry points may use.
 const WEB: [&str; 11] = [
@@ -171,6 +171,7 @@ impl Paths {
     fn note(&mut self, segments: &[String], is_public: bool) {
         let mut at: Vec<String> = match segments.first().map(String::as_str) {
             Some(root) if ROOTS.contains(&root) => Vec::new(),
+            Some("raftwerk_trace") => vec!["trace".to_owned()],
             Some("self") => self.here.clone(),
             Some("super") => self.here.clone(),
             Some(child) if self.children.contains(child) => [&self.here[..], &segments[..1]].concat(),
@@ -196,7 +197,7 @@ impl Paths {
     fn path(&mut self, segments: &[String]) {
         let Some(first) = segments.first().map(String::as_str) else { return };
         if segments.len() > 1
-            && (matches!(first, "super" | "self")
+            && (matches!(first, "super" | "self" | "raftwerk_trace")
                 || ROOTS.contains(&first)
                 || WEB.contains(&first)
                 || self.children.contains(first))
@@ -428,16 +429,32 @@ fn sources(folder: &Path, all: &mut Vec<PathBuf>) {
 }
 
 /// The sources of the library crates. Each imports the modules of those below it at its root, so paths are alike in all.
-const SOURCE_FOLDERS: [&str; 4] = ["crates/engine/src", "crates/trace/src", "crates/core/src", "src"];
+const SOURCE_FOLDERS: [&str; 3] = ["crates/engine/src", "crates/core/src", "src"];
 
 /// The sources by their module paths.
 fn files() -> Files {
-    let files = files_in(&SOURCE_FOLDERS);
+    let mut files = files_in(&SOURCE_FOLDERS);
+    files.extend(crate_as_module("crates/trace/src", "trace"));
     assert!(files.len() > 30, "the sources are found");
     files
 }
 
+/// The sources of a crate, as if it were a top-level module with this name.
+fn crate_as_module(folder: &str, module: &str) -> Files {
+    let nest = |(mut path, source): (Vec<String>, String)| {
+        path.retain(|part| part != "lib");
+        path.insert(0, module.to_owned());
+        (path, source.replace("crate::", &format!("crate::{module}::")))
+    };
+    files_with_roots(&[folder]).into_iter().map(nest).collect()
+}
+
+/// The sources without `lib.rs`, which belongs to no module.
 fn files_in(folders: &[&str]) -> Files {
+    files_with_roots(folders).into_iter().filter(|(parts, _)| parts != &["lib"] && parts != &["compat"]).collect()
+}
+
+fn files_with_roots(folders: &[&str]) -> Files {
     let mut all = Vec::new();
     for folder in folders {
         sources(Path::new(folder), &mut all);
@@ -451,7 +468,7 @@ fn files_in(folders: &[&str]) -> Files {
         }
         (parts, fs::read_to_string(&path).expect("a source"))
     };
-    all.into_iter().map(file).filter(|(parts, _)| parts != &["lib"] && parts != &["compat"]).collect()
+    all.into_iter().map(file).collect()
 }
 
 #[test]
@@ -501,6 +518,7 @@ fn a_planted_cycle_is_found() {
 fn a_planted_violation_is_found() {
     let seen = |module: &str, here: &[&str], source: &str| !faults(module, here, source).is_empty();
     assert!(seen("trace", &["trace", "read"], "use raftwerk_engine::sim::Sim;"));
+    assert!(seen("sim", &["sim", "network"], "use raftwerk_trace::Importer;"));
     assert!(seen("executor", &["executor", "queue"], "use crate::raft::Log;"));
     assert!(seen("raft", &["raft", "log"], "use super::super::sim::Sim;"));
     assert!(seen("raft", &["raft", "log"], "fn f() { crate::sim::Sim::new(); }"));

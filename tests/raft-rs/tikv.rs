@@ -7,7 +7,7 @@ use raft::storage::MemStorage;
 use raft::{Config, RawNode, StateRole};
 use raftwerk_engine::raft::ReplicaId;
 use raftwerk_engine::sim::{Stream, scale};
-use raftwerk_trace::trace::{judge, read};
+use raftwerk_trace::{judge, read};
 use serde_json::{Value, json};
 
 const NODES: u64 = 3;

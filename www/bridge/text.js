@@ -1,4 +1,4 @@
-// Reads files as text. `crates/trace/src/trace/encoding.rs` has the same rules for encodings, and explains them.
+// Reads files as text. `crates/trace/src/encoding.rs` has the same rules for encodings, and explains them.
 
 const SAMPLE_BYTES = 65_536;
 

@@ -1,0 +1,53 @@
+//! Explains the end of a log whose servers keep reporting that they have no leader, but start no election. The result
+//! is the last row of the [election table](super).
+
+use super::cause::Explanation;
+use super::election::{Cause, Interval};
+use super::evidence::ElectionEvidence;
+use crate::activity::{Activity, activities};
+use crate::calls::Calls;
+use crate::import::Trace;
+use crate::line::{EventKind, Note};
+use raftwerk_engine::raft::{ReplicaId, ReplicaSet};
+
+/// Returns the explanation, and the leaderless period of the server that began to wait first. `evidence` covers the end
+/// of the log. The result is `None` if the cluster may have a leader.
+pub(super) fn explain(trace: &Trace, evidence: &ElectionEvidence) -> Option<(Explanation, Interval)> {
+    let node_activities = trace.format.is_known_system().then(|| activities(trace, &Calls::default()))?;
+    let nodes_with_lines = || (0..).map(ReplicaId).zip(&node_activities).filter(|(_, activity)| activity.has_lines);
+    // A node's repeated reports that it has no leader. A single report is normal in any election or start.
+    let leaderless_reports = |activity: &Activity| {
+        activity.leaderless.filter(|repetitions| repetitions.count > 1 && repetitions.events[0] >= evidence.start)
+    };
+    let waiting_nodes: ReplicaSet = nodes_with_lines()
+        .filter(|(_, activity)| leaderless_reports(activity).is_some())
+        .map(|(node, _)| node)
+        .collect();
+    // There is no leader if all running servers wait, or so many voters that the others are no majority.
+    let are_all_waiting =
+        nodes_with_lines().all(|(node, activity)| waiting_nodes.contains(node) || activity.stopped.is_some());
+    let blocks_majority =
+        waiting_nodes.intersection(evidence.electorate.voters).len() as usize >= evidence.electorate.blocking_size;
+    let [first_report, last_report] = nodes_with_lines()
+        .filter_map(|(_, activity)| Some(leaderless_reports(activity)?.events))
+        .min()
+        .filter(|_| are_all_waiting || blocks_majority)?;
+    let cause_at_node = |node: ReplicaId| match node_activities[node.index()]
+        .aborted
+        .map(|event| &trace.events[event].what)
+    {
+        Some(&EventKind::Note(Note::ElectionAborted { has_peers })) => Some(Cause::ElectionAborted { node, has_peers }),
+        _ => node_activities[node.index()].rejected_candidate().map(|(id, _)| Cause::RejectedCandidate(id)),
+    };
+    let fallback_cause =
+        if evidence.has_startup && evidence.leader.is_none() { Cause::Startup } else { Cause::Unknown };
+    let explanation = Explanation {
+        event: trace.events.len() - 1,
+        cause: waiting_nodes.iter().find_map(cause_at_node).unwrap_or(fallback_cause),
+        first_sign: Some(first_report),
+        is_voluntary: false,
+        detection: Some(first_report),
+        missing_quorum: None,
+    };
+    Some((explanation, Interval { from: first_report, to: last_report }))
+}

@@ -1,0 +1,98 @@
+//! Completes a node's events with values that follow from its neighbouring lines. For example, a line "entering leader
+//! state" without a term gets the term of the campaign before it.
+//!
+//! An event's `what` is its kind, and `now` is the state of the node that its line reports.
+
+use crate::import::Format;
+use crate::line::{Event, EventKind, Kind, Note, ReportedState};
+use raftwerk_engine::raft::{ReplicaSet, RoleKind};
+
+/// Completes the events of one node. `sequence` has their indexes, in order.
+pub(crate) fn infer_missing_values(events: &mut [Event], sequence: &[usize], format: Format) {
+    match format {
+        Format::Lines | Format::Pattern => return infer_enclosed_terms(events, sequence),
+        Format::Etcd | Format::RaftRs => infer_initializations(events, sequence),
+        Format::Hashicorp => infer_leader_terms(events, sequence),
+        Format::Kafka => {}
+    }
+    // Membership changes in real systems, so the voters are unknown until a line states them.
+    if let Some(&first_position) = sequence.first() {
+        events[first_position].now.voters.get_or_insert(ReplicaSet::default());
+    }
+}
+
+/// Drops the lines in which a Kafka controller announces a leader, from the node's first Raft line on. They repeat its
+/// changes of state, but lag. `file_sequences` has the indexes of the node's events in each file.
+pub(crate) fn drop_announcements(events: &[Event], file_sequences: &mut [Vec<usize>]) {
+    let is_announcement = |position: usize| events[position].what == EventKind::Note(Note::Announced);
+    let is_raft_line = |&&position: &&usize| events[position].now.term.is_some() && !is_announcement(position);
+    let Some(first_raft_line_us) =
+        file_sequences.iter().flatten().filter(is_raft_line).map(|&position| events[position].at_us).min()
+    else {
+        return;
+    };
+    for sequence in file_sequences {
+        let has_announcements = sequence.iter().any(|&position| is_announcement(position));
+        let has_raft_lines = sequence.iter().any(|position| is_raft_line(&position));
+        // A file with announcements but no Raft lines is the controller's own log. Its other events, which mark pauses
+        // in its output, are dropped too.
+        let is_redundant = |position: usize| is_announcement(position) || has_announcements && !has_raft_lines;
+        sequence.retain(|&position| events[position].at_us < first_raft_line_us || !is_redundant(position));
+    }
+}
+
+/// Fills in the term of a vote or a victory that states none. If the lines before and after it both state term 5, it
+/// happened in term 5 too, since terms never decrease.
+fn infer_enclosed_terms(events: &mut [Event], sequence: &[usize]) {
+    // The last line that stated a term: its index in `sequence`, and that term.
+    let mut last_stated_term = None;
+    for (end, &position) in sequence.iter().enumerate() {
+        let Some(term) = events[position].now.term else { continue };
+        let Some((start, _)) = last_stated_term.replace((end, term)).filter(|&(_, earlier_term)| earlier_term == term)
+        else {
+            continue;
+        };
+        for &enclosed_position in &sequence[start + 1..end] {
+            let Event { what: event_kind, now: state, .. } = &mut events[enclosed_position];
+            match event_kind {
+                EventKind::Send(vote) if vote.kind == Kind::Vote && vote.is_answer => {
+                    vote.term = vote.term.or(Some(term));
+                }
+                EventKind::State if state.vote.is_some() || state.role == Some(RoleKind::Leader) => {
+                    state.term = Some(term);
+                }
+                _ => {}
+            }
+        }
+    }
+}
+
+/// Marks a "became follower" just before a start as part of that start. etcd and raft-rs log it with the stored term.
+fn infer_initializations(events: &mut [Event], sequence: &[usize]) {
+    for pair in sequence.windows(2) {
+        let (previous_event, next_event) = (&events[pair[0]], &events[pair[1]]);
+        let is_transition =
+            previous_event.what == EventKind::State && previous_event.now.role == Some(RoleKind::Follower);
+        let restates_stored_term = previous_event.now.term == next_event.now.term && previous_event.now.last.is_none();
+        if is_transition && next_event.what == EventKind::Start && restates_stored_term {
+            (events[pair[0]].what, events[pair[0]].now) =
+                (EventKind::Note(Note::Initializing), ReportedState::default());
+        }
+    }
+}
+
+/// Gives each victory the term of its campaign. hashicorp/raft logs no term when a node enters the leader state.
+fn infer_leader_terms(events: &mut [Event], sequence: &[usize]) {
+    let mut campaign_term = None;
+    for &position in sequence {
+        let Event { what: event_kind, now: state, .. } = &mut events[position];
+        match (state.role, event_kind) {
+            (Some(RoleKind::Leader), _) => state.term = campaign_term.take(),
+            (Some(RoleKind::Follower), _)
+            | (_, EventKind::Start | EventKind::Note(Note::Gap | Note::Timeout { .. })) => {
+                campaign_term = None;
+            }
+            _ => campaign_term = state.term.or(campaign_term),
+        }
+    }
+}

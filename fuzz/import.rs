@@ -3,7 +3,7 @@
 
 use raftwerk::reports::logs::ImportedLogs;
 use raftwerk::reports::{PlaybackMsg, logs};
-use raftwerk::trace::{Importer, Replay};
+use raftwerk::trace::{Importer, Replay, Verdict};
 
 /// A form feed separates files. Returns the codes of the violations, if anything was imported.
 pub fn import(logs: &[u8], patterns: &str) -> Option<Vec<&'static str>> {
@@ -21,7 +21,9 @@ pub fn import(logs: &[u8], patterns: &str) -> Option<Vec<&'static str>> {
     }
     for section in import.sections {
         assert!(section.trace.events.is_sorted_by_key(|event| event.at_us));
-        let (end, mut replay) = (section.trace.events.len(), Replay::new(section.trace));
+        let end = section.trace.events.len();
+        let faults = Verdict::of(&section).violations.iter().map(|violation| violation.fault).collect();
+        let mut replay = Replay::new(section.trace, section.calls, faults);
         drop(logs::axis(&replay, section.clock, &logs::leadership_timeline(&replay)));
         for position in [end, end / 2, 0] {
             replay.go_to(position);

@@ -7,7 +7,7 @@ use raft::storage::MemStorage;
 use raft::{Config, RawNode, StateRole};
 use raftwerk_engine::raft::ReplicaId;
 use raftwerk_engine::sim::{Stream, scale};
-use raftwerk_trace::{judge, read};
+use raftwerk_trace::{Fault, Importer, Trace, Verdict};
 use serde_json::{Value, json};
 
 const NODES: u64 = 3;
@@ -151,14 +151,23 @@ impl Cluster {
     }
 }
 
+/// The trace in a text, all of whose lines must be understood, and its violations.
+fn check(text: &str) -> (Trace, Vec<Fault>) {
+    let mut importer = Importer::new("").expect("no patterns");
+    importer.add("", &mut text.as_bytes()).expect("a text");
+    let import = importer.finish().expect("a trace");
+    assert_eq!(import.unread, []);
+    let [section] = import.sections.try_into().expect("one section");
+    let faults = Verdict::of(&section).violations.iter().map(|violation| violation.fault).collect();
+    (section.trace, faults)
+}
+
 #[test]
 fn traces_of_raft_rs_have_no_findings() {
     for seed in seeds(60) {
         let mut cluster = Cluster::new(seed);
         (0..1_000).for_each(|_| cluster.step());
-        let trace = read(&cluster.lines.join("\n"), "").expect("a trace");
-        assert_eq!(trace.unread.0, 0, "{:?}", trace.unread.1);
-        let faults = judge(trace.names.len(), &trace.events);
+        let (_, faults) = check(&cluster.lines.join("\n"));
         let first = faults.first().map(|it| (it, cluster.lines[it.line as usize - 1].as_str()));
         assert_eq!(first, None, "seed {seed}");
     }
@@ -173,9 +182,9 @@ fn the_stored_raft_rs_trace_is_read_completely_and_has_no_findings() {
         std::fs::write(path, cluster.lines.join("\n") + "\n").expect("the folder is there");
     }
     let text = std::fs::read_to_string(path).expect("cargo xtask fix writes it");
-    let trace = read(&text, "").expect("a trace");
+    let (trace, faults) = check(&text);
     assert_eq!((trace.names.len(), trace.events.len()), (3, text.lines().count()));
-    assert_eq!(judge(3, &trace.events), []);
+    assert_eq!(faults, []);
 }
 
 /// `tests/openraft` has made this trace, with seed 28. One of its servers drops an answer that comes too late, and with it the later
@@ -183,7 +192,7 @@ fn the_stored_raft_rs_trace_is_read_completely_and_has_no_findings() {
 #[test]
 fn the_stored_openraft_trace_has_no_findings() {
     let text = include_str!("../trace/openraft.ndjson");
-    let trace = read(text, "").expect("a trace");
+    let (trace, faults) = check(text);
     assert_eq!((trace.names.len(), trace.events.len()), (3, text.lines().count()));
-    assert_eq!(judge(3, &trace.events), []);
+    assert_eq!(faults, []);
 }

@@ -5,7 +5,8 @@
 //! without a leader.
 
 use crate::calls::{CallStage, Calls, stage_and_message};
-use crate::import::{Format, Trace};
+use crate::format::Format;
+use crate::import::Trace;
 use crate::line::{Event, EventKind, Kind, Message, Note, ReportedState};
 use raftwerk_engine::raft::{ReplicaId, ReplicaSet, RoleKind};
 use serde::{Deserialize, Serialize};
@@ -211,12 +212,7 @@ impl Activity {
         // The line in which it gives up on a leader may be the only one that names it.
         match note {
             Note::Timeout { leader: Some(leader) } => {
-                // The node's own id stands for a leader that cannot be identified.
-                self.record_leader_contact(Contact {
-                    event: event_index,
-                    leader: (leader != node).then_some(leader),
-                    term: None,
-                });
+                self.record_leader_contact(Contact { event: event_index, leader, term: None });
             }
             Note::LostLeader(leader) if self.contact.is_none() => {
                 self.record_leader_contact(Contact { event: event_index, leader: Some(leader), term: None });

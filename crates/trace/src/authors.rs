@@ -4,7 +4,7 @@
 //! in the surrounding lines of the same [`Stream`], or else to its [source](crate::sources), such as its pod or file.
 
 use crate::error::ReadError;
-use crate::import::Format;
+use crate::format::Format;
 use crate::line::{EventKind, Note};
 use crate::parsed_line::ParsedLine;
 use crate::servers::Servers;
@@ -226,7 +226,7 @@ impl<'a> Authors<'a> {
                         if parsed_line.announced_leader().is_some() {
                             return None;
                         }
-                        parsed_line.forget_peers(source);
+                        parsed_line.forget_peers();
                     }
                     source.to_owned()
                 }

@@ -230,13 +230,6 @@ impl Calls {
         self.links = links;
     }
 
-    /// Returns these links, or none if the caller has added or removed events since the import.
-    pub fn matching(&self, events: &[Event]) -> &Self {
-        static NONE: Calls =
-            Calls { links: Vec::new(), has_only_messages: false, numbering: Numbering::UNKNOWN, silence_us: 0 };
-        if self.links.len() == events.len() { self } else { &NONE }
-    }
-
     pub(crate) const fn is_empty(&self) -> bool {
         self.links.is_empty()
     }

@@ -106,13 +106,6 @@ pub struct Coverage {
 }
 
 impl Coverage {
-    #[must_use]
-    pub fn of(trace: &Trace) -> Self {
-        let mut checker = StateChecker::new(trace.names.len());
-        trace.events.iter().for_each(|event| _ = checker.check_event(event));
-        Self::from_checker(trace, &checker)
-    }
-
     /// The coverage of the checks of printed state, once `checker` has seen every event.
     pub(crate) fn from_checker(trace: &Trace, checker: &StateChecker) -> Self {
         let mut nodes_without_lines: ReplicaSet = (0..).map(ReplicaId).take(trace.names.len()).collect();

@@ -27,8 +27,7 @@ fn voted_for(event: &Event) -> Option<ReplicaId> {
 }
 
 /// Returns the positions of the events that prove a violation, in order. The last one is the violating event.
-#[must_use]
-pub fn evidence(events: &[Event], fault: &Fault) -> Vec<usize> {
+pub(crate) fn evidence(events: &[Event], fault: &Fault) -> Vec<usize> {
     let (earlier_events, violating_event) = (&events[..fault.event], &events[fault.event]);
     // The violating node's latest earlier event that passes the filter.
     let find_previous =

@@ -6,7 +6,8 @@
 //!
 //! Each [`Event`] is a line of an imported log: `what` happened, and the state that its node reports `now`.
 
-use crate::import::{Format, Restart};
+use crate::format::Format;
+use crate::import::Restart;
 use crate::line::{Event, EventKind, Note, ReportedState};
 use raftwerk_engine::raft::{ReplicaId, ReplicaSet, RoleKind};
 use std::collections::BTreeMap;

@@ -6,6 +6,7 @@
 
 use crate::calls::Calls;
 use crate::clock::Clock;
+use crate::format::Format;
 use crate::line::Event;
 use crate::print_mistakes::PrintMistake;
 use crate::problem::ProblemReport;
@@ -14,8 +15,6 @@ use raftwerk_engine::raft::ReplicaSet;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 use std::fmt;
-
-pub use crate::format::Format;
 
 /// A line that was not understood. If it looks like a trace line, `why` says what is wrong with it; otherwise `why` is
 /// empty.
@@ -32,9 +31,6 @@ pub struct Trace {
     /// The names of the nodes, in the order of their numbers or names.
     pub names: Vec<String>,
     pub events: Vec<Event>,
-    /// How many lines were not read, and the first of them. Only [`read`](crate::read()) fills this in; an [`Import`]
-    /// counts lines for all its sections together.
-    pub unread: (usize, Vec<UnreadLine>),
     /// The number of events that were moved after their cause because the clocks disagree.
     pub moved: usize,
 }
@@ -83,16 +79,12 @@ pub struct Section {
     #[serde(serialize_with = "crate::line::members")]
     pub reformatted: ReplicaSet,
     /// Whether the test that printed these lines passed.
-    #[doc(hidden)]
     pub test: TestOutcome,
     /// The problems that the servers logged without a change of leader.
-    #[doc(hidden)]
     pub troubles: Vec<ProblemReport>,
     /// Links the lines that belong to one RPC, if the log gives them an id.
-    #[doc(hidden)]
     pub calls: Calls,
     /// The mistakes in the checked program's print statements that the import has corrected.
-    #[doc(hidden)]
     pub misprints: Vec<PrintMistake>,
 }
 
@@ -136,10 +128,8 @@ pub struct Import {
     /// The first rejected lines and the first unrelated ones, in order.
     pub unread: Vec<UnreadLine>,
     /// The notes in which the [recorder](crate#terms) says that it omitted output, without duplicates.
-    #[doc(hidden)]
     pub recorder_notes: Vec<String>,
     /// The first tests that failed without a line about Raft.
-    #[doc(hidden)]
     pub empty_failures: Vec<EmptyRun>,
 }
 

@@ -3,7 +3,7 @@
 //!
 //! An event's `what` is its kind, and `now` is the state of the node that its line reports.
 
-use crate::import::Format;
+use crate::format::Format;
 use crate::line::{Event, EventKind, Kind, Note, ReportedState};
 use raftwerk_engine::raft::{ReplicaSet, RoleKind};
 

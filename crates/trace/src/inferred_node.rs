@@ -65,7 +65,6 @@ pub struct InferredNode {
     /// snapshot that may end anywhere.
     pub(crate) snapshot_last_indexes: BTreeSet<Option<u64>>,
     /// Whether `last` is only a lower bound.
-    #[doc(hidden)]
     pub may_have_more: bool,
     pub(crate) pending_effects: PendingLogEffects,
     /// The highest index up to which its log may match that of the current term's leader; `None` if unknown.

@@ -4,7 +4,8 @@
 use crate::activity::Activity;
 use crate::calls::Calls;
 use crate::elections::listed_elections;
-use crate::import::{Format, Trace};
+use crate::format::Format;
+use crate::import::Trace;
 use crate::violation::{Hint, Stall};
 use raftwerk_engine::raft::ReplicaId;
 

@@ -8,7 +8,7 @@
 //!
 //! - A *known system* is one whose log messages are built in: etcd, Kafka, hashicorp/raft or raft-rs. A *statement* is
 //!   one such message, such as `became leader at term 3`.
-//! - A *trace line* is a line in the [JSON format](wire) that any program can print.
+//! - A *trace line* is a line in the JSON format that any program can print. `schema` describes it.
 //! - The *recorder* is a Go file that prints every RPC of the MIT 6.5840 Raft lab as trace lines. Its output is a
 //!   *recording*, which shows the messages but not the nodes' state. The *tester* is the lab's test harness.
 //! - A [section](Section) is the part of the input that is checked together, such as one test run.
@@ -85,38 +85,26 @@ mod tracker;
 mod unwrap;
 mod verdict;
 mod violation;
+mod wire;
 
+pub use activity::{Activity, Campaign, Contact, Reply};
+pub use calls::Calls;
 pub use clock::Clock;
 pub use coverage::{Check, Coverage};
-pub use elections::{Cause, Election, Interval, elections};
-pub use error::{FileProblem, Limit, ReadError};
-pub use evidence::evidence;
-pub use import::{Excerpts, Format, Import, Location, Restart, Section, Trace, UnreadLine};
-pub use inferred_node::InferredNode;
-pub use line::{Event, EventKind, Kind, Message, Note, ReportedState, wire};
-pub use read::{Importer, read};
-pub use replay::{MessageInFlight, Replay, RoleTransition};
-pub use state_checker::{Fault, FaultKind, judge};
-
-#[doc(hidden)]
-pub use activity::{Activity, Campaign, Contact, Reply};
-#[doc(hidden)]
-pub use calls::Calls;
-#[doc(hidden)]
 pub use detail::{ActualContent, Detail, Entry};
-#[doc(hidden)]
-pub use elections::listed_elections;
-#[doc(hidden)]
+pub use elections::{Cause, Election, Interval, listed_elections};
 pub use encoding::decode_text;
-#[doc(hidden)]
+pub use error::{FileProblem, Limit, ReadError};
+pub use format::Format;
+pub use import::{Excerpts, Import, Location, Restart, Section, Trace, UnreadLine};
+pub use inferred_node::InferredNode;
+pub use line::{Event, EventKind, Kind, Message, Note, ReportedState};
 pub use print_mistakes::PrintMistake;
-#[doc(hidden)]
 pub use problem::{Problem, ProblemReport, SlowWrite};
-#[doc(hidden)]
+pub use read::Importer;
+pub use replay::{MessageInFlight, Replay, RoleTransition};
 pub use sources::UNNAMED_SOURCE;
-#[doc(hidden)]
+pub use state_checker::{Fault, FaultKind};
 pub use test_outcome::Ending;
-#[doc(hidden)]
 pub use verdict::{Verdict, main_section};
-#[doc(hidden)]
 pub use violation::{Hint, Stall, Suspect, Violation};

@@ -1,127 +1,7 @@
-//! Defines the JSON-lines format that any program can print, and the events to which all formats are converted.
+//! The events to which all log formats are converted.
 
 use raftwerk_engine::raft::{ReplicaId, ReplicaSet, RoleKind};
 use serde::{Deserialize, Serialize, Serializer};
-
-/// The canonical form of a JSON line, from which the schema is generated. The reader also accepts common variations.
-pub mod wire {
-    use super::Deserialize;
-
-    /// A node: a number or a name.
-    #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
-    #[cfg_attr(test, derive(schemars::JsonSchema))]
-    #[serde(untagged)]
-    pub enum Name {
-        Number(u64),
-        Text(String),
-    }
-
-    /// What a node is in its term.
-    #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
-    #[cfg_attr(test, derive(schemars::JsonSchema))]
-    #[serde(rename_all = "snake_case")]
-    pub enum Role {
-        Follower,
-        PreCandidate,
-        Candidate,
-        Leader,
-    }
-
-    /// What has happened. Without it, a line only says how the node is.
-    #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
-    #[cfg_attr(test, derive(schemars::JsonSchema))]
-    #[serde(rename_all = "snake_case")]
-    pub enum Event {
-        /// The node starts, for the first time or again.
-        Start,
-        /// It stops.
-        Stop,
-        /// It sends `message`.
-        Send,
-        /// It has received `message`.
-        Receive,
-        /// Its state machine applies the entry at `index`.
-        Apply,
-    }
-
-    /// What a message is.
-    #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
-    #[cfg_attr(test, derive(schemars::JsonSchema))]
-    #[serde(rename_all = "snake_case")]
-    pub enum Kind {
-        PreVote,
-        PreVoteAnswer,
-        Vote,
-        VoteAnswer,
-        /// `AppendEntries`, heartbeats too.
-        Append,
-        AppendAnswer,
-        Snapshot,
-        SnapshotAnswer,
-    }
-
-    /// The entries in a message: how many, or the term of each.
-    #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
-    #[cfg_attr(test, derive(schemars::JsonSchema))]
-    #[serde(untagged)]
-    pub enum Entries {
-        Count(u32),
-        Terms(Vec<u32>),
-    }
-
-    /// A message.
-    #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
-    #[cfg_attr(test, derive(schemars::JsonSchema))]
-    pub struct Message {
-        #[serde(rename = "type")]
-        pub kind: Kind,
-        /// Who sent it; where it is sent, that is the node of the line.
-        pub from: Option<Name>,
-        /// Who gets it; where it is received, that is the node of the line.
-        pub to: Option<Name>,
-        pub term: Option<u32>,
-        /// In a request for a vote the candidate's last entry, with entries the one before them, in an answer the last one that
-        /// matches.
-        pub index: Option<u64>,
-        /// The term of the entry at `index`.
-        pub log_term: Option<u32>,
-        pub entries: Option<Entries>,
-        /// The leader's commit index.
-        pub commit: Option<u64>,
-        /// In an answer: whether the vote was granted, or the entries were taken.
-        pub ok: Option<bool>,
-    }
-
-    /// A line. All fields but the node may be left out. Indices count from 1.
-    #[derive(Clone, Debug, PartialEq, Deserialize)]
-    #[cfg_attr(test, derive(schemars::JsonSchema))]
-    pub struct Line {
-        pub node: Name,
-        /// In seconds, since whenever. Without it, lines happen in the order in which they stand.
-        pub time: Option<f64>,
-        pub event: Option<Event>,
-        pub role: Option<Role>,
-        pub term: Option<u32>,
-        /// Whom it voted for in this term; "" for nobody, or 0 if no node has that number.
-        pub vote: Option<Name>,
-        /// The leader that it knows.
-        pub leader: Option<Name>,
-        pub commit: Option<u64>,
-        /// The index of its last entry.
-        pub last: Option<u64>,
-        /// The term of its last entry.
-        pub last_term: Option<u32>,
-        /// The terms of all its entries.
-        pub log: Option<Vec<u32>>,
-        /// Who votes; without it, all nodes of the file.
-        pub voters: Option<Vec<Name>>,
-        /// The entry that is applied.
-        pub index: Option<u64>,
-        pub message: Option<Message>,
-        /// Anything for people to read.
-        pub text: Option<String>,
-    }
-}
 
 /// The RPC that a message belongs to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
@@ -135,7 +15,7 @@ pub enum Kind {
 }
 
 /// A message in a trace. Readers identify its sender and receiver by name, and later stages by number. Its fields mean
-/// the same as those of [`wire::Message`].
+/// the same as those of a message in the JSON-lines format.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Message<Node = ReplicaId> {
     pub kind: Kind,
@@ -185,7 +65,7 @@ impl Message<String> {
     }
 }
 
-/// The state that a line reports for its node. Any field may be unknown; [`wire::Line`] describes them.
+/// The state that a line reports for its node. Any field may be unknown; `docs/trace.schema.json` describes them.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ReportedState {
     pub role: Option<RoleKind>,
@@ -215,11 +95,10 @@ fn optional_members<S: Serializer>(set: &Option<ReplicaSet>, serializer: S) -> R
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub enum Note<Node = ReplicaId> {
-    /// The node's election timeout expired. `leader` is the leader that it followed, if the line names one.
-    ///
-    /// Here and in `NewerTerm`, the node's own id represents a peer that the line names but that cannot be identified.
+    /// The node's election timeout expired. `leader` is the leader that it followed, if the line names one. The inner
+    /// value is `None` if that leader cannot be identified.
     Timeout {
-        leader: Option<Node>,
+        leader: Option<Option<Node>>,
     },
     LostLeader(Node),
     /// The number of votes that it has counted.
@@ -255,8 +134,9 @@ pub enum Note<Node = ReplicaId> {
     Gap,
     /// It follows a leader that the line names but that cannot be identified.
     Follows,
-    /// As leader, it learned that this node has a later term, which the line does not state.
-    NewerTerm(Node),
+    /// As leader, it learned that this node has a later term, which the line does not state. `None` if the node cannot
+    /// be identified.
+    NewerTerm(Option<Node>),
     /// As leader, it has finished transferring leadership.
     Transferred,
     TransferFailed,
@@ -305,10 +185,10 @@ impl<Node> EventKind<Node> {
             Self::Send(Message { to: peer, .. })
             | Self::Receive(Message { from: peer, .. })
             | Self::Note(
-                Note::Timeout { leader: Some(peer) }
+                Note::Timeout { leader: Some(Some(peer)) }
                 | Note::LostLeader(peer)
                 | Note::HigherTerm { from: peer, .. }
-                | Note::NewerTerm(peer)
+                | Note::NewerTerm(Some(peer))
                 | Note::IgnoredVote(peer)
                 | Note::TimeoutNow(peer)
                 | Note::Unreachable(peer)
@@ -321,7 +201,6 @@ impl<Node> EventKind<Node> {
     }
 
     /// Whether the event marks a pause in the output rather than a statement.
-    #[doc(hidden)]
     pub const fn is_pause(&self) -> bool {
         matches!(self, Self::Note(Note::Pause { .. }))
     }
@@ -337,7 +216,7 @@ impl EventKind<String> {
             Self::Send(message) => EventKind::Send(message.with_node_ids(id_of)),
             Self::Receive(message) => EventKind::Receive(message.with_node_ids(id_of)),
             Self::Note(note) => EventKind::Note(match note {
-                Note::Timeout { leader } => Note::Timeout { leader: leader.as_deref().map(id_of) },
+                Note::Timeout { leader } => Note::Timeout { leader: leader.map(|leader| leader.as_deref().map(id_of)) },
                 Note::HigherTerm { from, term } => Note::HigherTerm { from: id_of(&from), term },
                 Note::LogLost { commit, last } => Note::LogLost { commit, last },
                 Note::LostLeader(peer) => Note::LostLeader(id_of(&peer)),
@@ -359,7 +238,7 @@ impl EventKind<String> {
                 Note::ElectionAborted { has_peers } => Note::ElectionAborted { has_peers },
                 Note::Gap => Note::Gap,
                 Note::Follows => Note::Follows,
-                Note::NewerTerm(peer) => Note::NewerTerm(id_of(&peer)),
+                Note::NewerTerm(peer) => Note::NewerTerm(peer.as_deref().map(id_of)),
                 Note::Transferred => Note::Transferred,
                 Note::TransferFailed => Note::TransferFailed,
                 Note::ForcedNewCluster => Note::ForcedNewCluster,

@@ -9,8 +9,9 @@ use crate::clock::{Clock, align};
 use crate::cluster_ids::{self, ClusterLines};
 use crate::clusters::Clusters;
 use crate::error::{Limit, ReadError};
+use crate::format::Format;
 use crate::histories::{self, History};
-use crate::import::{Format, Import, Restart, Section, Trace};
+use crate::import::{Import, Restart, Section, Trace};
 use crate::line::{Event, EventKind, Note, ReportedState};
 use crate::nodes::Nodes;
 use crate::parsed_line::{Identity, ParsedLine};
@@ -299,8 +300,7 @@ impl Cluster {
             add_quorum_sizes(&mut events, &quorum_by_line);
             let print_mistakes =
                 if format.is_known_system() { Vec::new() } else { print_mistakes::correct_mistakes(&mut events) };
-            let trace =
-                Trace { format, names: nodes.names.clone(), events, unread: (0, Vec::new()), moved: moved_count };
+            let trace = Trace { format, names: nodes.names.clone(), events, moved: moved_count };
             Section {
                 title: title.clone(),
                 trace,

@@ -2,7 +2,7 @@
 //! these ids.
 
 use crate::error::ReadError;
-use crate::import::Format;
+use crate::format::Format;
 use crate::line::{Event, ReportedState};
 use crate::parsed_line::ParsedLine;
 use crate::servers::Servers;

@@ -34,8 +34,7 @@ pub(crate) struct Numbering {
 }
 
 impl Numbering {
-    pub(crate) const UNKNOWN: Self =
-        Self { counts_lines: false, first_call: None, lacks_start: false, missing_from: None };
+    const UNKNOWN: Self = Self { counts_lines: false, first_call: None, lacks_start: false, missing_from: None };
 
     /// Compares the increase between successive ids with both kinds of counter. Unless the recorder has printed them
     /// (`is_from_recorder`), the ids are treated as a counter only if most of them follow one.

@@ -6,7 +6,7 @@
 //! An event's `what` is its kind, and its `now` is the state that the node reported on that line.
 
 use crate::calls::Calls;
-use crate::import::Format;
+use crate::format::Format;
 use crate::line::{Event, EventKind, Kind, Message, Note};
 use raftwerk_engine::raft::{ReplicaId, RoleKind};
 use std::collections::BTreeMap;

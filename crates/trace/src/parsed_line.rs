@@ -87,12 +87,12 @@ impl ParsedLine {
         self.event_kind.peer().into_iter().chain(self.voters.iter().flatten())
     }
 
-    /// Removes the names of peers, for a line whose peers cannot be identified. The fact that `node` had a leader or
-    /// met a later term is kept; its own name then stands for the unknown peer, as [`Note::Timeout`] describes.
-    pub(crate) fn forget_peers(&mut self, node: &str) {
+    /// Removes the names of peers, for a line whose peers cannot be identified. The fact that its node had a leader or
+    /// met a later term is kept.
+    pub(crate) fn forget_peers(&mut self) {
         let had_leader = self.leader.take().is_some();
         match &mut self.event_kind {
-            EventKind::Note(Note::Timeout { leader: Some(peer) } | Note::NewerTerm(peer)) => node.clone_into(peer),
+            EventKind::Note(Note::Timeout { leader: Some(peer) } | Note::NewerTerm(peer)) => *peer = None,
             EventKind::State if had_leader => self.event_kind = EventKind::Note(Note::Follows),
             event_kind if event_kind.peer().is_some() => self.event_kind = EventKind::State,
             _ => {}

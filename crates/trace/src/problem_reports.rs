@@ -6,7 +6,8 @@
 use crate::authors::Authors;
 use crate::elections::elections;
 use crate::error::ReadError;
-use crate::import::{Format, Import, Section};
+use crate::format::Format;
+use crate::import::{Import, Section};
 use crate::lazy_regex::LazyRegex;
 use crate::parsed_line::ParsedLine;
 use crate::problem::{Problem, ProblemReport, SlowWrite};
@@ -240,7 +241,7 @@ impl ProblemReports {
         // A change of leader causes such lines, and the election table already explains it. It does not cause a
         // slow disk or a late heartbeat, but may be the result of one.
         for section in import.sections.iter_mut().filter(|section| !section.troubles.is_empty()) {
-            if elections(&section.trace).len() > 1 {
+            if elections(&section.trace, &section.calls).len() > 1 {
                 section.troubles.retain(|report| {
                     report.count >= PERSISTENT_LINES_MIN
                         || matches!(report.problem, Problem::SlowDisk | Problem::LateHeartbeat)

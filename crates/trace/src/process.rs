@@ -5,7 +5,7 @@
 //! process ran before it restarted. Most lines of a log are unrelated, so their timestamps are only compared, and are
 //! parsed when one is needed.
 
-use crate::import::Format;
+use crate::format::Format;
 use crate::lazy_regex::LazyRegex;
 use crate::line::{EventKind, Note};
 use crate::parsed_line::ParsedLine;

@@ -6,7 +6,8 @@
 
 use crate::decode::{Line, Lines};
 use crate::error::{FileProblem, Limit, ReadError};
-use crate::import::{Excerpts, Format, Import, Trace, UnreadLine};
+use crate::format::Format;
+use crate::import::{Excerpts, Import, UnreadLine};
 use crate::merge::merge;
 use crate::problem_reports::ProblemReports;
 use crate::process::{LocatedReading, Processes};
@@ -14,7 +15,6 @@ use crate::readers::{Readers, Reading, recorded};
 use crate::split::{Record, Splitter};
 use crate::test_outcome::{EmptyRun, Ending, shortened};
 use crate::unwrap::{Unwrapped, Unwrapper, origin};
-use crate::verdict::{Verdict, main_section};
 use std::io::Read;
 
 /// The maximum number of rejected lines that are listed, and likewise of unrelated lines.
@@ -281,7 +281,6 @@ impl Importer {
     }
 
     /// Whether the files are the output of tests, and no patterns describe its lines.
-    #[doc(hidden)]
     pub const fn is_test_output(&self) -> bool {
         self.splitter.has_tests && !self.has_patterns
     }
@@ -344,27 +343,4 @@ fn no_calls_reason(import: &Import) -> String {
         Some(failure) => format!("{name} failed ({}), and no call was recorded; {advice}", failure.message),
         None => format!("{name} failed, and no call was recorded; {advice}"),
     }
-}
-
-impl Import {
-    /// The section to show first: the first with a finding or a failed test, or else the longest.
-    #[must_use]
-    pub fn main_section(&self) -> usize {
-        if self.sections.len() == 1 {
-            return 0;
-        }
-        main_section(&self.sections, &self.sections.iter().map(Verdict::of).collect::<Vec<_>>())
-    }
-}
-
-/// Reads one text and returns its [main section](Import::main_section). Use an [`Importer`] to get all sections.
-///
-/// # Errors
-/// [`ReadError`] if nothing in it can be read, or a pattern is invalid.
-pub fn read(text: &str, patterns: &str) -> Result<Trace, ReadError> {
-    let mut importer = Importer::new(patterns)?;
-    importer.add("", &mut text.as_bytes())?;
-    let mut import = importer.finish()?;
-    let section = import.sections.swap_remove(import.main_section());
-    Ok(Trace { unread: (import.lines - import.understood, import.unread), ..section.trace })
 }

@@ -6,7 +6,7 @@ use crate::import::Trace;
 use crate::inferred_node::InferredNode;
 use crate::line::{Event, EventKind, Kind, Message, Note};
 use crate::order::message_key;
-use crate::state_checker::{FAULTS_MAX, Fault, judge};
+use crate::state_checker::Fault;
 use crate::tracker::Tracker;
 use raftwerk_engine::raft::{ReplicaId, ReplicaSet, RoleKind};
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
@@ -75,17 +75,9 @@ pub struct Replay {
 }
 
 impl Replay {
-    /// Checks the whole trace, and positions the replay before its first event.
-    #[must_use]
-    pub fn new(trace: Trace) -> Self {
-        let mut faults = judge(trace.names.len(), &trace.events);
-        faults.truncate(FAULTS_MAX);
-        Self::checked(trace, Calls::default(), faults)
-    }
-
     /// Positions a replay before the first event of a trace that has already been checked.
-    #[doc(hidden)]
-    pub fn checked(trace: Trace, calls: Calls, faults: Vec<Fault>) -> Self {
+    #[must_use]
+    pub fn new(trace: Trace, calls: Calls, faults: Vec<Fault>) -> Self {
         let mut tracker = Tracker::new(&trace, &calls);
         let (mut transitions, mut voter_changes) = (Vec::new(), Vec::new());
         let (mut notable_flags, mut checkpoints) = (Vec::new(), Vec::new());
@@ -241,7 +233,6 @@ impl Replay {
         self.tracker.inferred_nodes()
     }
 
-    #[doc(hidden)]
     pub const fn calls(&self) -> &Calls {
         &self.calls
     }

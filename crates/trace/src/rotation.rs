@@ -4,7 +4,7 @@
 //! only if their terms agree with the new order.
 
 use crate::clock::Clock;
-use crate::import::Format;
+use crate::format::Format;
 use crate::line::{Event, EventKind, Note, ReportedState};
 
 const SECOND_US: u64 = 1_000_000;

@@ -4,7 +4,7 @@
 //! before, and Vault uses its node ID instead while it initializes.
 
 use crate::disjoint_sets::DisjointSets;
-use crate::import::Format;
+use crate::format::Format;
 use crate::line::EventKind;
 use crate::parsed_line::Identity;
 use crate::sources::Sources;

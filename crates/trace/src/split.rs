@@ -4,7 +4,7 @@
 //! the lines of each future [section](crate::Section) in one [`SectionPart`] per file.
 
 use crate::error::{FileProblem, Limit};
-use crate::import::Format;
+use crate::format::Format;
 use crate::lazy_regex::LazyRegex;
 use crate::line::EventKind;
 use crate::parsed_line::ParsedLine;

@@ -143,22 +143,6 @@ pub struct StateChecker {
     details: Vec<(FaultKind, Detail)>,
 }
 
-/// Checks the events of a cluster, and returns the proven violations in order. It stops once it has found 200.
-#[must_use]
-pub fn judge(node_count: usize, events: &[Event]) -> Vec<Fault> {
-    let mut checker = StateChecker::new(node_count);
-    let mut faults = Vec::new();
-    for (event_index, event) in events.iter().enumerate() {
-        for &fault_kind in checker.check_event(event) {
-            faults.push(Fault { line: event.line, event: event_index, node: event.node, wrong: fault_kind });
-        }
-        if faults.len() >= FAULTS_MAX {
-            break;
-        }
-    }
-    faults
-}
-
 impl StateChecker {
     /// Creates a checker that has seen no event.
     #[must_use]

@@ -7,7 +7,8 @@ use crate::activity::{Activity, activities};
 use crate::calls::{Calls, stage_and_message};
 use crate::coverage::Coverage;
 use crate::evidence::evidence;
-use crate::import::{Format, Section, Trace};
+use crate::format::Format;
+use crate::import::{Section, Trace};
 use crate::leaderless;
 use crate::line::{Event, EventKind};
 use crate::print_mistakes::PrintMistake;
@@ -75,7 +76,7 @@ fn add_progress_hints(hints: &mut Vec<Hint>, trace: &Trace, calls: &Calls, activ
 impl Verdict {
     pub fn of(section: &Section) -> Self {
         let (trace, node_count) = (&section.trace, section.trace.names.len());
-        let (events, calls) = (trace.events.as_slice(), section.calls.matching(&trace.events));
+        let (events, calls) = (trace.events.as_slice(), &section.calls);
         let (mut violations, mut violation_count, mut state_violation_keys) = (Vec::new(), 0, BTreeSet::new());
 
         // First, check the printed state. These checks assume that a node prints each message at the moment at which it

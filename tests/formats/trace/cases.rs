@@ -1,15 +1,15 @@
 //! Small logs in the forms that people and systems produce. Most contain one true fault.
 
-use crate::trace::files::{case, fault_lines, import, leaders, path, table, text, try_import};
+use crate::trace::files::{case, fault_lines, import, leaders, path, replay_of, table, text, try_import};
 use raftwerk::reports::logs::{EXAMPLE, Imported, narration, plain, report, scene};
-use raftwerk::trace::{FileProblem, Import, Importer, Limit, ReadError, Replay};
+use raftwerk::trace::{FileProblem, Import, Importer, Limit, ReadError, Replay, Verdict, main_section};
 use serde_json::{Map, Value, json};
 use std::io::Write;
 
 const NONE: [u32; 0] = [];
 
-fn at_end(mut import: Import) -> Replay {
-    let mut replay = Replay::new(import.sections.remove(0).trace);
+fn at_end(import: Import) -> Replay {
+    let mut replay = replay_of(&import);
     replay.go_to(usize::MAX);
     replay
 }
@@ -77,7 +77,8 @@ fn test_runs_are_separate_and_the_files_of_one_run_are_merged() {
     assert_eq!(fault_lines(&import(&[("a", run(1)), ("b", run(2))])), [3]);
     let early = text(run(1) + "  ... Passed --\n{\"node\":1,\"term\":0}\n");
     assert_eq!((fault_lines(&early), early.between_tests), (vec![], 1));
-    assert_eq!(text(case("L05-several-tests.log")).main_section(), 1);
+    let sections = text(case("L05-several-tests.log")).sections;
+    assert_eq!(main_section(&sections, &sections.iter().map(Verdict::of).collect::<Vec<_>>()), 1);
 }
 
 #[test]

@@ -1,13 +1,13 @@
 //! Logs of real, correct clusters. `truth.txt` beside each lists the faults that were injected.
 
 use crate::seeds::seeds;
-use crate::trace::files::{Files, cluster, fault_lines, import, path, table, text, try_import};
+use crate::trace::files::{Files, cluster, fault_lines, faults, import, path, replay_of, table, text, try_import};
 use crate::trace::student::Cluster;
 use raftwerk::raft::{ReplicaId, RoleKind};
 use raftwerk::reports::PlaybackMsg;
 use raftwerk::reports::logs::{ImportedLogs, leadership_timeline, narration, plain, report, scene};
 use raftwerk::sim::{Stream, scale};
-use raftwerk::trace::{Coverage, Replay, judge};
+use raftwerk::trace::Verdict;
 use regex::{Captures, Regex};
 
 const CLUSTERS: [&str; 6] = ["etcd-json", "etcd-text", "consul", "etcd-3.1", "etcd-3.3", "etcd-3.4"];
@@ -34,7 +34,7 @@ fn etcd_json_has_the_known_elections() {
     assert_eq!(rows[0].at.file, "n2.log");
     let line = cluster("etcd-json")[1].1.lines().nth(rows[0].at.line as usize - 1).map(str::to_owned);
     assert!(line.is_some_and(|line| line.contains("became leader at term 2")));
-    assert_eq!(Coverage::of(&import.sections[0].trace).counted_elections, 6);
+    assert_eq!(Verdict::of(&import.sections[0]).coverage.counted_elections, 6);
 }
 
 #[test]
@@ -129,7 +129,7 @@ fn the_report_does_not_depend_on_how_the_lines_are_packaged() {
 
 #[test]
 fn the_cluster_view_shows_outages_and_nothing_false() {
-    let mut replay = Replay::new(import(&cluster("etcd-json")).sections.remove(0).trace);
+    let mut replay = replay_of(&import(&cluster("etcd-json")));
     let outage = replay.elections[4];
     let middle_us = replay.trace.events[outage.event].at_us - 6_000_000;
     replay.go_to(replay.at(middle_us));
@@ -214,7 +214,7 @@ fn damaged_logs_of_correct_clusters_have_no_findings() {
     for seed in seeds(40) {
         for (name, files) in CLUSTERS.map(|name| (name, cluster(name))).into_iter().chain([("course", course(seed))]) {
             let Ok(import) = try_import(&damage(&files, &clock, seed), "") else { continue };
-            let is_clean = import.sections.iter().all(|it| judge(it.trace.names.len(), &it.trace.events).is_empty());
+            let is_clean = import.sections.iter().all(|section| faults(section).is_empty());
             assert!(is_clean, "{name}, seed {seed}: {:?}", report(&import)[0].faults);
             checked += 1;
         }

@@ -1,7 +1,7 @@
 //! Loads and imports the logs in `data`.
 
 use raftwerk::reports::logs::report;
-use raftwerk::trace::{Import, Importer, ReadError};
+use raftwerk::trace::{Fault, Import, Importer, ReadError, Replay, Section, Verdict};
 use std::fs;
 use std::path::{Path, PathBuf};
 
@@ -34,6 +34,16 @@ pub fn import(files: &[(impl AsRef<str>, impl AsRef<[u8]>)]) -> Import {
 
 pub fn text(text: impl AsRef<[u8]>) -> Import {
     import(&[("", text)])
+}
+
+pub fn faults(section: &Section) -> Vec<Fault> {
+    Verdict::of(section).violations.iter().map(|violation| violation.fault).collect()
+}
+
+/// The replay of the first section.
+pub fn replay_of(import: &Import) -> Replay {
+    let section = &import.sections[0];
+    Replay::new(section.trace.clone(), section.calls.clone(), faults(section))
 }
 
 pub fn fault_lines(import: &Import) -> Vec<u32> {

@@ -1,7 +1,12 @@
 //! The log formats of real programs.
 
+use crate::trace::files::{faults, try_import};
 use raftwerk::raft::{ReplicaId, RoleKind};
-use raftwerk::trace::{EventKind, FaultKind, Format, ReadError, judge, read};
+use raftwerk::trace::{EventKind, FaultKind, Format, Import, ReadError};
+
+fn read(text: &str, patterns: &str) -> Result<Import, ReadError> {
+    try_import(&[("", text)], patterns)
+}
 
 /// Lines of Kafka's own: a vote, and what a controller becomes.
 const KAFKA: &str = "\
@@ -14,8 +19,9 @@ kafka-1 | some other line
 
 #[test]
 fn a_kafka_log_is_read_in_any_line_layout() {
-    let trace = read(KAFKA, "").expect("a trace");
-    assert_eq!((trace.format, trace.events.len(), trace.unread.0), (Format::Kafka, 4, 1));
+    let import = read(KAFKA, "").expect("a log");
+    let trace = &import.sections[0].trace;
+    assert_eq!((trace.format, trace.events.len(), import.unread.len()), (Format::Kafka, 4, 1));
     assert_eq!(trace.names, ["1", "2", "3"]);
     // By their times node 2 stood before node 1 voted for it.
     let lines: Vec<u32> = trace.events.iter().map(|event| event.line).collect();
@@ -25,7 +31,7 @@ fn a_kafka_log_is_read_in_any_line_layout() {
     let EventKind::Send(vote) = &trace.events[2].what else { panic!("{:?}", trace.events[2]) };
     assert_eq!((vote.to, vote.term, vote.index, vote.ok), (ReplicaId(1), Some(5), Some(612), Some(true)));
     assert_eq!(trace.events[3].now.leader, Some(ReplicaId(1)));
-    assert_eq!(judge(3, &trace.events), []);
+    assert_eq!(faults(&import.sections[0]), []);
 }
 
 /// Lines of etcd's own, in the layouts of its versions: two elections, of three nodes.
@@ -46,19 +52,20 @@ const ETCD: &str = r#"
 
 #[test]
 fn an_etcd_log_is_read_in_the_layout_of_each_version() {
-    let trace = read(ETCD, "").expect("a trace");
-    assert_eq!((trace.format, trace.events.len(), trace.unread.0), (Format::Etcd, 11, 1));
+    let import = read(ETCD, "").expect("a log");
+    let trace = &import.sections[0].trace;
+    assert_eq!((trace.format, trace.events.len(), import.unread.len()), (Format::Etcd, 11, 1));
     assert_eq!(trace.names, ["a1", "b2", "c3"]);
     let start = &trace.events[1];
     assert!(start.what == EventKind::Start && start.now.commit == Some(40) && start.now.last == Some(41), "{start:?}");
     let EventKind::Send(vote) = &trace.events[6].what else { panic!("{:?}", trace.events[6]) };
     assert_eq!((vote.to, vote.term, vote.index, vote.log_term), (ReplicaId(0), Some(4), Some(41), Some(3)));
     assert_eq!(trace.events[8].now.role, Some(RoleKind::Leader));
-    assert_eq!(judge(3, &trace.events), []);
+    assert_eq!(faults(&import.sections[0]), []);
     // A vote for a log that is behind is found.
     let bad = ETCD.replace("rejected MsgVote from b2", "cast MsgVote for b2");
-    let trace = read(&bad, "").expect("a trace");
-    let faults = judge(3, &trace.events);
+    let import = read(&bad, "").expect("a log");
+    let faults = faults(&import.sections[0]);
     assert!(
         matches!(faults.as_slice(), [it] if it.line == 13 && matches!(it.wrong, FaultKind::VotedForOlderLog { .. })),
         "{faults:?}"
@@ -76,9 +83,10 @@ Test (2A): initial election ...
     let patterns = "\
 {time} VOTE S{node} Granting Vote to S{to} at T{term} => grants
 {time} LEAD S{node} Achieved Majority for T{term} => leader";
-    let trace = read(text, patterns).expect("a trace");
-    assert_eq!((trace.format, trace.events.len(), trace.unread.0), (Format::Pattern, 3, 2));
-    let faults = judge(trace.names.len(), &trace.events);
+    let import = read(text, patterns).expect("a log");
+    let trace = &import.sections[0].trace;
+    assert_eq!((trace.format, trace.events.len(), import.unread.len()), (Format::Pattern, 3, 2));
+    let faults = faults(&import.sections[0]);
     let [fault] = faults.as_slice() else { panic!("{faults:?}") };
     assert!(fault.line == 4 && matches!(fault.wrong, FaultKind::VotedTwice { term: 1, .. }), "{fault:?}");
     for (bad, why) in [
@@ -101,7 +109,8 @@ fn a_receive_is_ordered_after_its_send_despite_clock_skew() {
 {"node":2,"time":0.6,"event":"receive","message":{"type":"vote","from":1,"term":1,"index":0,"log_term":0}}
 {"node":2,"time":0.7,"event":"send","message":{"type":"vote_answer","to":1,"term":1,"ok":true}}
 {"node":1,"time":1.2,"event":"receive","message":{"type":"vote_answer","from":2,"term":1,"ok":true}}"#;
-    let trace = read(text, "").expect("a trace");
+    let import = read(text, "").expect("a log");
+    let trace = &import.sections[0].trace;
     let order: Vec<u32> = trace.events.iter().map(|event| event.line).collect();
     assert_eq!((order, trace.moved), (vec![2, 3, 4, 5], 1));
     assert!(trace.events.is_sorted_by_key(|event| event.at_us));
@@ -110,11 +119,12 @@ fn a_receive_is_ordered_after_its_send_despite_clock_skew() {
 #[test]
 fn unreadable_lines_are_listed_by_number_and_the_rest_are_read() {
     let text = "panic: oops\n{\"node\":1,\"term\":1}\n{\"node\":1,\"trem\":1}\n2025 x {\"node\":2,\"term\":2}\n{\"node\":1,\"ter";
-    let trace = read(text, "").expect("a trace");
+    let import = read(text, "").expect("a log");
+    let trace = &import.sections[0].trace;
     assert_eq!(trace.events.len(), 2);
-    let unread: Vec<(u32, bool)> = trace.unread.1.iter().map(|it| (it.line, it.why.is_empty())).collect();
+    let unread: Vec<(u32, bool)> = import.unread.iter().map(|it| (it.line, it.why.is_empty())).collect();
     assert_eq!(unread, [(1, true), (3, false), (5, false)]);
-    assert!(trace.unread.1[1].why.contains("trem"), "{:?}", trace.unread.1[1]);
+    assert!(import.unread[1].why.contains("trem"), "{:?}", import.unread[1]);
     assert_eq!(read("nothing\nof the kind", "").err(), Some(ReadError::Nothing));
     let many: String = (0..30).map(|node| format!("{{\"node\":{node}}}\n")).collect();
     assert_eq!(read(&many, "").err(), Some(ReadError::TooManyNodes));

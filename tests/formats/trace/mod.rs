@@ -26,14 +26,14 @@ use crate::seeds::{is_quick, seeds};
 use raftwerk::raft::ReplicaId;
 use raftwerk::reports::logs::{narration, plain, scene};
 use raftwerk::sim::{Stream, scale};
-use raftwerk::trace::{Fault, FaultKind, Replay, judge, read};
+use raftwerk::trace::{Fault, FaultKind};
 use serde_json::Value;
 use student::{Cluster, Mistake};
 
 fn faults(lines: &[String]) -> Vec<Fault> {
-    let trace = read(&lines.join("\n"), "").expect("a trace");
-    assert_eq!(trace.unread.0, 0, "{:?}", trace.unread.1);
-    judge(trace.names.len(), &trace.events)
+    let import = files::text(lines.join("\n"));
+    assert_eq!(import.unread, []);
+    import.sections.iter().flat_map(files::faults).collect()
 }
 
 /// Whether a mistake is called what it is.
@@ -65,7 +65,7 @@ fn the_voters_are_read_from_the_leader_and_a_change_is_narrated() {
         r#"{"node":3,"role":"follower","term":2,"voters":[1,2,3]}"#,
         r#"{"node":2,"role":"leader","term":2,"voters":[2,3]}"#,
     ];
-    let mut replay = Replay::new(read(&lines.join("\n"), "").expect("a trace"));
+    let mut replay = files::replay_of(&files::text(lines.join("\n")));
     replay.go_to(3);
     assert_eq!((replay.new_voters(), scene(&replay).observers), (None, 0));
     replay.go_to(replay.moment(true));

@@ -1,9 +1,8 @@
 //! Traces of course solutions, recorded and printed, and the mistakes that people make in their print statements.
 
-use crate::trace::files::{import, path, text};
+use crate::trace::files::{import, path, replay_of, text};
 use raftwerk::reports::SectionReport;
 use raftwerk::reports::logs::{report, scene, state_table};
-use raftwerk::trace::Replay;
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
 
@@ -151,7 +150,7 @@ fn a_stopped_node_has_the_same_name_in_every_panel() {
         "{\"time\":3,\"node\":1,\"role\":\"leader\",\"term\":2}\n",
     ));
     assert_eq!(report(&import)[0].elections[1].cause_text, "node 0 stopped");
-    let mut replay = Replay::new(import.sections[0].trace.clone());
+    let mut replay = replay_of(&import);
     replay.go_to(3);
     assert_eq!(scene(&replay).nodes[0].state_word, "stopped");
     assert_eq!(state_table(&replay, &Default::default()).variables[0].cells[0].value, "stopped");

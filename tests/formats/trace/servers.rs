@@ -1,8 +1,7 @@
 //! Each hashicorp/raft server is one node, whatever addresses it has, and has the same name everywhere.
 
-use crate::trace::files::{case, cluster, fault_lines, import, leaders, text};
+use crate::trace::files::{case, cluster, fault_lines, import, leaders, replay_of, text};
 use raftwerk::reports::logs::{narration, plain, report, sequence, state_table};
-use raftwerk::trace::Replay;
 
 /// Expands lines of the form `prefix minute statement argument...`. Address 1 is `10.0.0.1:8300`, and ID 1 is `s1`.
 pub fn log(lines: &[&str]) -> String {
@@ -84,7 +83,7 @@ fn a_rotated_file_without_an_address_belongs_to_the_server_of_the_other_files() 
 
 #[test]
 fn the_headline_the_state_table_and_the_diagram_use_the_same_names() {
-    let mut replay = Replay::new(import(&cluster("nomad-text")).sections.remove(0).trace);
+    let mut replay = replay_of(&import(&cluster("nomad-text")));
     replay.go_to(usize::MAX);
     let table = state_table(&replay, &Default::default());
     let columns: Vec<_> = table.nodes.into_iter().map(|(_, name)| name).collect();
@@ -94,7 +93,7 @@ fn the_headline_the_state_table_and_the_diagram_use_the_same_names() {
     assert!(columns.iter().any(|name| headline.starts_with(name)), "{headline}");
 
     let host = |number| format!("{{\"node\":\"production-eu-west-vault-{number}.internal.example.org\",\"term\":1}}\n");
-    let mut replay = Replay::new(text(host(1) + &host(2)).sections.remove(0).trace);
+    let mut replay = replay_of(&text(host(1) + &host(2)));
     replay.go_to(usize::MAX);
     assert_eq!(sequence(&replay, 10).lifelines[1].name, "…est-vault-2.internal.…");
 }

@@ -10,7 +10,7 @@ use super::evidence::{ElectionEvidence, FollowerEvidence};
 use super::trace_index::{INCIDENT_GAP_US, TraceIndex};
 use super::victories::Victory;
 use crate::activity::TIMEOUT_MAX_US;
-use crate::import::Format;
+use crate::format::Format;
 use crate::line::{EventKind, Note};
 use raftwerk_engine::raft::{ReplicaId, ReplicaSet};
 use std::collections::BTreeSet;

@@ -23,9 +23,8 @@ pub enum Cause {
     ShutdownWithTransfer,
     /// The leader stepped down because it did not hear from a majority.
     QuorumLost,
-    /// The leader stepped down because this node had a higher term. If the log does not identify that node, this is the
-    /// leader's own id.
-    HigherTerm(ReplicaId),
+    /// The leader stepped down because this node had a higher term. `None` if the log does not identify the node.
+    HigherTerm(Option<ReplicaId>),
     /// The leader restarted before any follower noticed.
     Restart,
     /// These nodes were down at the same time, and no log shows a voter that kept running.
@@ -77,7 +76,6 @@ pub struct Election {
     pub event: usize,
     /// Whether the election itself is missing from the log. `event` is then a later line, such as one in which a
     /// follower names its new leader.
-    #[doc(hidden)]
     pub is_after_election: bool,
     /// The leader before this election, if it is known.
     pub previous: Option<ReplicaId>,
@@ -97,7 +95,6 @@ pub struct Election {
     /// while the others had one.
     pub on_one_node: Option<Interval>,
     /// The time from the previous leader's step-down to `event`. Another node may have led during it.
-    #[doc(hidden)]
     pub since_step_down: Option<Interval>,
     /// Whether the table may lack a leader between the previous row and this one. For example, the term jumps from 3 to
     /// 6, and the logs that would show a winner of term 4 or 5 were not imported.

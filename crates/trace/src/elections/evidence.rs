@@ -11,7 +11,7 @@ use super::election::Cause;
 use super::trace_index::{Electorate, TraceIndex, blocking_size, is_start};
 use super::victories::Victory;
 use crate::activity::TIMEOUT_MAX_US;
-use crate::import::Format;
+use crate::format::Format;
 use crate::line::{Event, EventKind, Note};
 use raftwerk_engine::raft::{ReplicaId, ReplicaSet, RoleKind};
 
@@ -335,7 +335,7 @@ impl<'a> EvidenceCollector<'a> {
             _ if is_told_to_campaign => {
                 (None, saw_leadership_end || follower.gave_up_at.is_some() && evidence.transfer_started_at.is_none())
             }
-            EventKind::Note(Note::Timeout { leader: Some(leader) }) if leader != event.node => {
+            EventKind::Note(Note::Timeout { leader: Some(Some(leader)) }) => {
                 let first_signs = || evidence.followers.iter().filter_map(FollowerEvidence::first_sign);
                 // A follower that never heard of the current leader still names the one before.
                 let is_lagging = Some(leader) == self.predecessor
@@ -343,7 +343,7 @@ impl<'a> EvidenceCollector<'a> {
                     && first_signs().any(|sign| trace_index.is_same_incident(sign, position));
                 (Some(leader), saw_leadership_end || evidence.leader.is_some_and(|node| node != leader) && !is_lagging)
             }
-            EventKind::Note(Note::Timeout { leader: Some(_) } | Note::Follows) => (None, saw_leadership_end),
+            EventKind::Note(Note::Timeout { leader: Some(None) } | Note::Follows) => (None, saw_leadership_end),
             EventKind::Note(Note::LostLeader(leader)) => (Some(leader), leader == event.node && is_successor(leader)),
             EventKind::Note(Note::TimeoutNow(leader)) => (Some(leader), is_later_term),
             EventKind::Note(Note::Transfer | Note::Transferred | Note::QuorumLost | Note::NewerTerm(_)) => {
@@ -503,7 +503,8 @@ impl<'a> EvidenceCollector<'a> {
         };
         let has_won = (higher_term_at..position)
             .any(|earlier_position| trace_index.events[earlier_position].now.role == Some(RoleKind::Leader));
-        (Some(term) == lost_leader_event.now.term && !has_won).then_some((higher_term_at, Cause::HigherTerm(from)))
+        (Some(term) == lost_leader_event.now.term && !has_won)
+            .then_some((higher_term_at, Cause::HigherTerm(Some(from))))
     }
 
     /// Records what a line of the leader shows: a transfer, a pause, a step-down or a restart.
@@ -686,7 +687,8 @@ pub(super) fn step_down_cause(event: &Event) -> Option<Cause> {
         EventKind::Stop | EventKind::Note(Note::ShuttingDown) => Some(Cause::Shutdown),
         EventKind::Note(Note::QuorumLost) => Some(Cause::QuorumLost),
         _ if states_step_down(event) => Some(Cause::SteppedDown),
-        EventKind::Note(Note::HigherTerm { from, .. } | Note::NewerTerm(from)) => Some(Cause::HigherTerm(from)),
+        EventKind::Note(Note::HigherTerm { from, .. }) => Some(Cause::HigherTerm(Some(from))),
+        EventKind::Note(Note::NewerTerm(peer)) => Some(Cause::HigherTerm(peer)),
         _ => event.now.role.filter(|&role| role != RoleKind::Leader).map(|_| Cause::Unknown),
     }
 }

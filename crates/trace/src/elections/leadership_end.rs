@@ -46,7 +46,7 @@ pub(super) fn leadership_end(
             }
             (event_kind, Some((_, message))) if message.term > Some(term) => match event_kind {
                 EventKind::Receive(_) if is_leader => {
-                    end_at_leader = end_at_leader.or(Some((position, Cause::HigherTerm(message.from))));
+                    end_at_leader = end_at_leader.or(Some((position, Cause::HigherTerm(Some(message.from)))));
                 }
                 _ if is_leader => end_at_leader = end_at_leader.or(Some((position, Cause::Unknown))),
                 EventKind::Send(_) => _ = later_term_since.get_or_insert((position, Cause::Timeout)),

@@ -4,7 +4,8 @@
 use super::election::{Cause, Election, Interval};
 use super::leadership_end;
 use crate::calls::{CallStage, Calls, stage_and_message};
-use crate::import::{Format, Trace};
+use crate::format::Format;
+use crate::import::Trace;
 use crate::line::{Event, EventKind, Kind};
 use raftwerk_engine::raft::{ReplicaId, RoleKind};
 use std::collections::BTreeSet;

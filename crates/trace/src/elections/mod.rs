@@ -28,9 +28,9 @@ mod trace_index;
 mod victories;
 mod waiting;
 
-use super::calls::Calls;
-use super::import::Trace;
-use super::line::{EventKind, Note};
+use crate::calls::Calls;
+use crate::import::Trace;
+use crate::line::{EventKind, Note};
 use cause::Explanation;
 pub use election::{Cause, Election, Interval};
 use evidence::{ElectionEvidence, EvidenceCollector};
@@ -91,18 +91,13 @@ fn election_row(
 /// The rows that the report shows. If lines are missing, a last row without a leader is omitted, because the missing
 /// lines may contain an election.
 pub fn listed_elections(trace: &Trace, calls: &Calls) -> Vec<Election> {
-    let mut rows = election_rows(trace, calls);
+    let mut rows = elections(trace, calls);
     rows.pop_if(|election| election.leader.is_none() && calls.missing_from().is_some());
     rows
 }
 
 /// The elections of a trace, in order.
-#[must_use]
-pub fn elections(trace: &Trace) -> Vec<Election> {
-    election_rows(trace, &Calls::default())
-}
-
-fn election_rows(trace: &Trace, calls: &Calls) -> Vec<Election> {
+pub(crate) fn elections(trace: &Trace, calls: &Calls) -> Vec<Election> {
     if messages::lacks_roles(trace) {
         return messages::elections(trace, calls);
     }

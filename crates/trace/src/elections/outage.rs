@@ -19,7 +19,7 @@ use super::evidence::{ElectionEvidence, step_down_cause};
 use super::trace_index::{TraceIndex, is_start};
 use super::victories::Victory;
 use crate::activity::TIMEOUT_MAX_US;
-use crate::import::Format;
+use crate::format::Format;
 use crate::line::{Event, EventKind, Note};
 use raftwerk_engine::raft::{ReplicaId, ReplicaSet, RoleKind};
 

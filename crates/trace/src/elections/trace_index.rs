@@ -1,7 +1,8 @@
 //! Indexes the events of a trace by node, and tells which periods each node's log covers. The [election table](super)
 //! needs that to decide whether the absence of a line proves anything.
 
-use crate::import::{Format, Trace};
+use crate::format::Format;
+use crate::import::Trace;
 use crate::line::{Event, EventKind, Note};
 use raftwerk_engine::raft::{ReplicaId, ReplicaSet};
 

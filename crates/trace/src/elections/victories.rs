@@ -1,7 +1,8 @@
 //! Finds the elections that were won in an imported log. Each becomes a row of the [election table](super).
 
 use super::trace_index::TraceIndex;
-use crate::import::{Format, Trace};
+use crate::format::Format;
+use crate::import::Trace;
 use crate::line::{Event, EventKind, Note};
 use raftwerk_engine::raft::{ReplicaId, ReplicaSet, RoleKind};
 use std::collections::BTreeSet;

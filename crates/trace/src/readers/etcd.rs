@@ -2,7 +2,7 @@
 //! log message with its meaning; `<name>` captures a word, and `#name#` a number.
 
 use super::statement::{LogGrammar, Statement, StatementMatch, field, numbers};
-use crate::import::Format;
+use crate::format::Format;
 use crate::lazy_regex::LazyRegex;
 use crate::line::{EventKind, Message, Note};
 use crate::parsed_line::{Alias, Identity, ParsedLine};

@@ -5,7 +5,7 @@
 //! that they grant. In a pattern, `#term#` captures a number under the name `term`.
 
 use super::statement::{LogGrammar, Statement, StatementMatch, field};
-use crate::import::Format;
+use crate::format::Format;
 use crate::lazy_regex::LazyRegex;
 use crate::line::{EventKind, Note};
 use crate::parsed_line::{Identity, ParsedLine};
@@ -32,7 +32,8 @@ const STATEMENTS: &[Statement] = &[
         line_match.note_line(Note::Timeout {
             leader: line_match
                 .parse_capture("peer")
-                .or_else(|| address_field(line_match, &["last-leader-addr", "last-leader"])),
+                .or_else(|| address_field(line_match, &["last-leader-addr", "last-leader"]))
+                .map(Some),
         })
     }),
     (r"Election timeout reached, restarting election", |line_match| {
@@ -68,7 +69,7 @@ const STATEMENTS: &[Statement] = &[
         line_match.note_line(Note::RequestFailed(peer_address(line_match)?))
     }),
     (r"peer (?:\{[^}]*\} )?has newer term, stopping replication", |line_match| {
-        line_match.note_line(Note::NewerTerm(peer_address(line_match)?))
+        line_match.note_line(Note::NewerTerm(Some(peer_address(line_match)?)))
     }),
     (r"[Ff]ailed to contact quorum of nodes, stepping down", |line_match| line_match.note_line(Note::QuorumLost)),
     (r#"(?:(?:consul|server|nomad): |"@message":")cluster leadership lost"#, |line_match| {

@@ -1,7 +1,7 @@
 //! Extracts the IDs that identify a server across restarts: hashicorp/raft's pairs of ID and address, and the IDs of
 //! Kafka's data directory and cluster.
 
-use crate::import::Format;
+use crate::format::Format;
 use crate::lazy_regex::LazyRegex;
 use crate::parsed_line::Identity;
 

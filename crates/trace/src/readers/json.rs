@@ -1,5 +1,5 @@
 //! Reads the JSON lines that a user's own Raft prints, such as `{"node": 1, "role": "leader", "term": 3}`.
-//! [`wire`](crate::wire) defines the canonical form.
+//! `schema` defines the canonical form.
 //!
 //! Accepts text around the object, extra fields, any letter case, numbers as strings, and Python dictionaries.
 

@@ -2,7 +2,7 @@
 //! message with its meaning.
 
 use super::statement::{LogGrammar, Statement, StatementMatch, numbers};
-use crate::import::Format;
+use crate::format::Format;
 use crate::lazy_regex::LazyRegex;
 use crate::line::{EventKind, Message, Note};
 use crate::parsed_line::ParsedLine;

@@ -14,10 +14,10 @@ mod raft_rs;
 pub(super) mod recorded;
 mod statement;
 
-use super::error::ReadError;
-use super::import::Format;
-use super::parsed_line::ParsedLine;
-use super::timestamp;
+use crate::error::ReadError;
+use crate::format::Format;
+use crate::parsed_line::ParsedLine;
+use crate::timestamp;
 use pattern::Pattern;
 use statement::Catalogue;
 use std::sync::LazyLock;

@@ -2,7 +2,7 @@
 //! its meaning. The node is the field `raft_id`, and the Raft group is `region_id`.
 
 use super::statement::{LogGrammar, Statement, StatementMatch, field, numbers};
-use crate::import::Format;
+use crate::format::Format;
 use crate::lazy_regex::LazyRegex;
 use crate::line::{EventKind, Message, Note};
 use crate::parsed_line::ParsedLine;

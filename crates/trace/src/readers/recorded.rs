@@ -4,9 +4,10 @@
 
 use crate::calls::CallTag;
 use crate::lazy_regex::LazyRegex;
-use crate::line::{self, EventKind, Kind, wire};
+use crate::line::{self, EventKind, Kind};
 use crate::parsed_line::ParsedLine;
 use crate::timestamp::Stamp;
+use crate::wire;
 use serde::Deserialize;
 
 #[derive(Deserialize)]

@@ -3,7 +3,7 @@
 //! Each system has a [`LogGrammar`], which lists its [statements](Statement), such as `<node> lost leader <peer> at
 //! term #term#`. The [`Catalogue`] matches a line against all of them in one pass.
 
-use crate::import::Format;
+use crate::format::Format;
 use crate::lazy_regex::{LazyRegex, with_ascii_classes};
 use crate::line::{EventKind, Kind, Message, Note};
 use crate::parsed_line::{Alias, ParsedLine};

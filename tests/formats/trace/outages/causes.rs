@@ -1,9 +1,9 @@
 //! Small logs, each with one kind of outage.
 
-use crate::trace::files::{fault_lines, import, path, table, text};
+use crate::trace::files::{fault_lines, import, path, replay_of, table, text};
 use raftwerk::reports::ElectionRow;
 use raftwerk::reports::logs::{leadership_timeline, report};
-use raftwerk::trace::{Import, Replay};
+use raftwerk::trace::Import;
 use serde_json::{Map, Value, json};
 
 fn log(name: &str) -> String {
@@ -81,7 +81,7 @@ fn a_shutdown_without_a_timestamp_keeps_the_leadership_before_it() {
     let at_end_of_file = log.replace(sealed, "");
     assert_eq!(last_row(&at_end_of_file).leaderless_ms, Some(20.0));
     for log in [log, unrelated, at_end_of_file] {
-        let timeline = leadership_timeline(&Replay::new(text(log).sections.remove(0).trace));
+        let timeline = leadership_timeline(&replay_of(&text(log)));
         assert!(timeline.periods[0].term == 4 && timeline.periods[0].span_us.1 >= 72 * 3_600_000_000);
     }
 }
@@ -117,7 +117,7 @@ fn a_follower_that_stops_timing_out_had_a_leader() {
 #[test]
 fn a_leader_that_became_a_quiet_follower_leaves_the_leader_unknown() {
     let log = nomad(&["1 00.000 Candidate term=4", "1 00.020 Leader", "1 30.000 Follower leader-address="]);
-    let mut replay = Replay::new(text(log).sections.remove(0).trace);
+    let mut replay = replay_of(&text(log));
     replay.go_to(usize::MAX);
     assert_eq!((replay.elections.len(), replay.leadership(), replay.outage()), (1, None, None));
 }

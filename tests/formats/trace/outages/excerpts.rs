@@ -4,7 +4,7 @@ use super::causes::{nomad, rows};
 use crate::trace::files::{cluster, fault_lines, import, table, text};
 use raftwerk::reports::SectionReport;
 use raftwerk::reports::logs::report;
-use raftwerk::trace::{elections, read};
+use raftwerk::trace::listed_elections;
 
 const START: &str = "nomad.raft: initial configuration: index=9 servers=[]";
 const QUORUM_LOST: &str = "nomad.raft: failed to contact quorum of nodes, stepping down";
@@ -42,7 +42,8 @@ fn failed_pre_votes(peers: &[u8], votes_needed: u8) -> String {
 
 /// Asks the library, which has only the trace.
 fn lacks_quorum(log: &str) -> bool {
-    elections(&read(log, "").expect("a log"))[0].missing_quorum.is_some()
+    let section = &text(log).sections[0];
+    listed_elections(&section.trace, &section.calls)[0].missing_quorum.is_some()
 }
 
 fn only_section(files: &[(&str, String)]) -> SectionReport {
@@ -316,7 +317,7 @@ fn real_logs_show_a_shutdown_wherever_they_begin_before_it() {
         let section = &whole.sections[0];
         let time =
             |event: usize| section.clock.expect("a clock").time(section.trace.events[event].at_us)[..8].to_owned();
-        let mut shutdowns = elections(&section.trace)
+        let mut shutdowns = listed_elections(&section.trace, &section.calls)
             .into_iter()
             .zip(rows(&whole))
             .filter(|(_, row)| row.cause.starts_with("shutdown"));

@@ -170,7 +170,7 @@ impl ImportedLogs {
         let trace =
             Trace { events: std::mem::take(&mut selected_section.trace.events), ..selected_section.trace.clone() };
         let faults = violations.iter().map(|violation| violation.fault).collect();
-        let mut replay = Replay::checked(trace, selected_section.calls.clone(), faults);
+        let mut replay = Replay::new(trace, selected_section.calls.clone(), faults);
         (self.section_index, self.first_row, self.timeline) = (section_index, 0, Rc::new(leadership_timeline(&replay)));
         self.axis = Rc::new(axis(&replay, self.clock(), &self.timeline));
         let finding = |violation| Finding::from_violation(&self.import, &replay.trace, replay.calls(), violation);

@@ -9,7 +9,7 @@ use crate::raft::ReplicaId;
 use crate::text::log_event::{node, rpc_name};
 use crate::text::{Sentence, capital};
 use crate::trace::{
-    ActualContent, Calls, Detail, Entry, EventKind, Fault, FaultKind, Import, Kind, Suspect, Trace, Violation, evidence,
+    ActualContent, Calls, Detail, Entry, EventKind, FaultKind, Import, Kind, Suspect, Trace, Violation,
 };
 use crate::{label, tr};
 use serde::Serialize;
@@ -229,14 +229,6 @@ const fn handler_message_id(violation: &Violation, after_restart: bool) -> &'sta
 }
 
 impl Finding {
-    /// A finding without the compared values, which only [`report`](super::report::report) knows.
-    #[must_use]
-    pub fn new(import: &Import, trace: &Trace, fault: &Fault) -> Self {
-        let (term, evidence) = (trace.events[fault.event].now.term, evidence(&trace.events, fault));
-        let violation = Violation { fault: *fault, term, detail: Detail::None, evidence, suspect: None };
-        Self::from_violation(import, trace, &Calls::default(), &violation)
-    }
-
     pub(crate) fn from_violation(import: &Import, trace: &Trace, calls: &Calls, violation: &Violation) -> Self {
         let Violation { fault, evidence, .. } = violation;
         let is_restart = |&event_index: &usize| {

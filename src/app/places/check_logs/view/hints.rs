@@ -240,7 +240,7 @@ impl HintRow {
 
     /// All hints of a section. `trace` is passed separately because the page moves a section's events into its replay.
     pub(crate) fn all(import: &Import, section: &Section, trace: &Trace, verdict: &Verdict) -> Vec<Self> {
-        let calls = section.calls.matching(&trace.events);
+        let calls = &section.calls;
         let pattern_rows = verdict.hints.iter().map(|hint| Self::new(import, trace, calls, hint));
         pattern_rows
             .chain(

@@ -97,8 +97,7 @@ fn cause_code_and_text(trace: &Trace, election: &Election) -> (&'static str, Str
         Cause::SteppedDown => ("stepped_down", label!("trace-cause-stepped-down", leader = old_leader_name)),
         Cause::Restart => ("restart", label!("trace-cause-restart", leader = old_leader_name)),
         Cause::HigherTerm(peer) => {
-            let peer_name =
-                if election.previous == Some(peer) { label!("trace-other-node") } else { node_name(trace, peer) };
+            let peer_name = peer.map_or_else(|| label!("trace-other-node"), |peer| node_name(trace, peer));
             ("higher_term", label!("trace-cause-higher-term", leader = old_leader_name, peer = peer_name))
         }
         Cause::ClusterRestart(nodes) if nodes.len() as usize == trace.names.len() && nodes.len() > 2 => {
@@ -323,7 +322,7 @@ pub struct SectionReport {
 pub fn report(import: &Import) -> Vec<SectionReport> {
     let report = |(index, section): (usize, &Section)| {
         let trace = &section.trace;
-        let (verdict, calls) = (Verdict::of(section), section.calls.matching(&trace.events));
+        let (verdict, calls) = (Verdict::of(section), &section.calls);
         let elections = listed_elections(trace, calls);
         SectionReport {
             title: title(import, index),

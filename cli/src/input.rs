@@ -1,8 +1,7 @@
 //! Reads text from a file or standard input.
 
-use crate::output::print_diagnostic;
 use anyhow::{Context, Result, ensure};
-use raftwerk::trace::decode_text;
+use encoding_rs::UTF_8;
 use std::fs::File;
 use std::io::{Read, stdin};
 use std::path::Path;
@@ -12,7 +11,7 @@ pub(crate) fn display_name(path: &Path) -> String {
     if path == "-" { "<stdin>".into() } else { path.display().to_string() }
 }
 
-/// Reads a file, or standard input for `-`. Warns if its encoding has to be guessed.
+/// Reads a file, or standard input for `-`. It must be UTF-8, unless a byte order mark declares UTF-16.
 pub(crate) fn read_text(path: &Path, limit_mb: u64) -> Result<String> {
     let limit_bytes = limit_mb * 1_000_000;
     let mut bytes = Vec::new();
@@ -25,12 +24,7 @@ pub(crate) fn read_text(path: &Path, limit_mb: u64) -> Result<String> {
     };
     let bytes_read = bytes_read.with_context(|| format!("cannot read {}", display_name(path)))?;
     ensure!(bytes_read as u64 <= limit_bytes, "{} is larger than {limit_mb} MB", display_name(path));
-    let (text, guessed_encoding) = decode_text(&bytes);
-    if let Some(encoding) = guessed_encoding {
-        print_diagnostic(format_args!(
-            "warning: the encoding of {} is unclear, so it was read as {encoding}; save it as UTF-8",
-            display_name(path)
-        ));
-    }
+    let (text, _, has_errors) = UTF_8.decode(&bytes);
+    ensure!(!has_errors && !text.contains('\0'), "{} is not valid UTF-8 text; save it as UTF-8", display_name(path));
     Ok(text.into_owned())
 }

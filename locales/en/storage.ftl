@@ -1,7 +1,7 @@
 ### Saved runs, files and exports.
 
 failure-file-unreadable = Cannot read { $detail }. No changes were made.
-failure-guessed-encoding = This file’s encoding is unclear, so it was read as { $detail }. If any text looks wrong, save the file as UTF-8 and open it again.
+failure-not-utf8 = This file is not valid UTF-8 text. Save it as UTF-8 and open it again. No changes were made.
 failure-saved-file-incomplete = This Raftwerk HTML file is incomplete: its end is missing. Download it again. No changes were made.
 failure-saved-file-damaged = The link inside this Raftwerk HTML file is damaged. Ask for a new copy. No changes were made.
 failure-saved-file-empty = This HTML file contains only Raftwerk itself, without a saved run, lesson or assignment. No changes were made.

@@ -125,6 +125,10 @@ trace-unattributed = { $count ->
         [one] One Raft line was
        *[other] { $count } Raft lines were
     } left out because the node is unknown (first: { $place }), so causes may be missing. Import one file per server.
+trace-undecodable = { $count ->
+        [one] One line has
+       *[other] { $count } lines have
+    } unreadable characters (first: { $place }). Names may be misread or mixed up, so the result may be wrong. Save the log as UTF-8 and import it again.
 trace-mixed-servers = The lines of several servers seem to be mixed, and no known prefix tells them apart, so the result may be wrong. Import one file per server.
 trace-failed-without-calls = { $title } failed, and none of its calls was recorded (the tester’s message: { $message }).
 trace-unnamed-test = A test
@@ -452,8 +456,7 @@ trace-error = The logs were not imported. { $detail }
 trace-error-worker = The log reader failed to start or ran out of memory. Reload the page, or import a shorter excerpt.
 trace-pasted = The text
 trace-error-empty = { $file } is empty.
-trace-error-binary = { $file } is a binary file, not a text log.
-trace-error-archive = { $file } is a { $kind } archive. Extract it first.
+trace-error-undecodable = { $file } has unreadable characters, and no line was recognized. Extract it if it is an archive, or save it as UTF-8.
 trace-error-unreadable = { $file } cannot be read ({ $reason }).
 trace-error-folder = { $detail } is a folder. Select the log files in it.
 trace-error-nodes = A Raft group exceeds the limit of { $max } nodes.

@@ -1,7 +1,7 @@
 ### Saved runs, files and exports.
 
 failure-file-unreadable = 无法读取 { $detail }。你当前打开的内容不受影响。
-failure-guessed-encoding = 无法确定此文件的编码，已按 { $detail } 读取。如有乱码，请将文件另存为 UTF-8 后重新打开。
+failure-not-utf8 = 此文件不是有效的 UTF-8 文本。请将它另存为 UTF-8 后重新打开。你当前打开的内容不受影响。
 failure-saved-file-incomplete = 此 Raftwerk HTML 文件末尾缺失，请重新下载。你当前打开的内容不受影响。
 failure-saved-file-damaged = 此 Raftwerk HTML 文件中的链接已损坏，请让对方重发一份。你当前打开的内容不受影响。
 failure-saved-file-empty = 此 HTML 文件只有 Raftwerk 本身，不含已保存的模拟、课程或作业。你当前打开的内容不受影响。

@@ -40,9 +40,10 @@ fn saturating_u32(number: usize) -> u32 {
 
 fn to_js_error(failure: ReadError) -> JsValue {
     let (code, argument_path) = match failure {
-        ReadError::Nothing | ReadError::Rejected { .. } | ReadError::File { problem: FileProblem::Empty, .. } => {
-            ("empty", "text")
-        }
+        ReadError::Nothing
+        | ReadError::NothingReadable { .. }
+        | ReadError::Rejected { .. }
+        | ReadError::File { problem: FileProblem::Empty, .. } => ("empty", "text"),
         ReadError::TooManyNodes | ReadError::File { problem: FileProblem::TooLarge(_), .. } => {
             (Code::TooMuch.name(), "text")
         }
@@ -66,8 +67,8 @@ fn import_file(importer: &mut Importer, file_name: &str, data: &JsValue, argumen
 }
 
 /// Lists the elections in a real cluster's logs, and the lines that prove a violation of Raft. `text` is a string, a
-/// `Uint8Array` (which may hold gzip or UTF-16), or an array with one item per file. To read a log format of your own,
-/// pass `patterns`, one per line, as described in the package's `docs/traces.md`.
+/// `Uint8Array` (which may hold gzip, or UTF-16 with a byte order mark), or an array with one item per file. To read a
+/// log format of your own, pass `patterns`, one per line, as described in the package's `docs/traces.md`.
 ///
 /// Throws a `RaftwerkError` if the logs cannot be read or are too large, or if a pattern is invalid.
 #[wasm_bindgen(js_name = judgeTrace)]

@@ -70,8 +70,8 @@ pub enum Failure {
     SavedFileNotAlone,
     /// The URL has opened an earlier state of the saved run with this id.
     EarlierState(String),
-    /// A file is not valid Unicode, and was read in the encoding with this name.
-    GuessedEncoding(String),
+    /// A document is neither valid UTF-8, nor UTF-16 with a byte order mark.
+    NotUtf8,
 }
 
 impl Failure {
@@ -92,7 +92,7 @@ impl Failure {
             Self::Import(reason) => ("trace-error", reason),
             Self::Folder(name) => ("trace-error-folder", name),
             Self::FileUnreadable(names) => ("failure-file-unreadable", names),
-            Self::GuessedEncoding(name) => ("failure-guessed-encoding", name),
+            Self::NotUtf8 => ("failure-not-utf8", ""),
             Self::Picture(error) => ("failure-picture", error),
             Self::Video(error) => ("failure-video", error),
             Self::ExportTime(label) => ("failure-export-time", label),

@@ -92,8 +92,6 @@ test("a refused file is named and loses nothing, patterns apply, and a fenced sc
   await page.getByText("Unknown log format").waitFor();
   await drop(page, { "empty.log": "" });
   await page.getByText("empty.log is empty").waitFor();
-  await drop(page, { "a.png": readFileSync(new URL("../../docs/picture.png", import.meta.url)) });
-  await page.getByText("a.png is a binary file").waitFor();
   await page.getByRole("textbox").pressSequentially("S{nod");
   await page.getByText("pattern 1:").waitFor();
   await page.keyboard.type("e} votes for S{to} at T{term} => grants");
@@ -102,6 +100,8 @@ test("a refused file is named and loses nothing, patterns apply, and a fenced sc
   const scenario = readFileSync(new URL("../../scenarios/figure-7.json", import.meta.url), "utf8");
   await drop(page, { "notes.md": `Try this:\n\`\`\`json\n${scenario}\n\`\`\`\n` });
   await page.locator(".stage .node").nth(6).waitFor();
+  await drop(page, { "a.png": readFileSync(new URL("../../docs/picture.png", import.meta.url)) });
+  await page.getByText("a.png has unreadable characters, and no line").waitFor();
   await done();
 });
 

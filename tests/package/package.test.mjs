@@ -343,6 +343,16 @@ test("the error for an unknown condition lists the valid ones", async () => {
   assert.equal(run.position(), 0n);
 });
 
+test("judgeTrace reads a log that is not valid text, and says so in a note", async () => {
+  const { judgeTrace } = await importFile(pkg, "node.js");
+  const log = '{"node":"ELEIÇÃO","role":"leader","term":1}';
+  const { nodes, sections } = judgeTrace(Buffer.from(log, "latin1"));
+  assert.deepEqual(nodes, ["ELEI\ufffd\ufffdO"]);
+  assert.match(sections[0].notes[0], /^One line has unreadable characters.*as UTF-8/);
+  assert.deepEqual(judgeTrace(Buffer.from(`\ufeff${log}`, "utf16le")).nodes, ["ELEIÇÃO"]);
+  assert.throws(() => judgeTrace(Buffer.from(log, "utf16le")), { code: "empty", message: /save it as UTF-8/ });
+});
+
 test("judgeTrace reads named files and bytes, and lists their elections", async () => {
   const { judgeTrace } = await importFile(pkg, "node.js");
   const data = (name) => readFileSync(new URL(`../trace/data/${name}`, import.meta.url));

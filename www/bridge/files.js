@@ -5,7 +5,7 @@ import { openLink } from "./links.js";
 import { importLogs, offer } from "./logs.js";
 import { collectFiles, collectTransfer, isCollecting } from "./results.js";
 import { isSavedFile, isSavedHtml, openSavedFile } from "./saved-file.js";
-import { decodeFile } from "./text.js";
+import { isValidText, readText } from "./text.js";
 
 /** A larger file cannot be a scenario or a link. */
 const MAX_BYTES = 20_000_000;
@@ -23,14 +23,12 @@ async function openFiles(files) {
       return;
     }
     const mayBeDocument = files.length === 1 && file.size <= MAX_BYTES;
-    const { text, guessedEncoding } = mayBeDocument ? await decodeFile(file) : { text: "" };
+    const text = mayBeDocument ? await readText(file) : "";
     if (openLink(text)) return;
-    if (text.trim() && !text.includes("\0")) {
-      offer(file, text);
-      if (guessedEncoding) send("failed", { reason: "guessed-encoding", detail: guessedEncoding });
-    } else {
-      importLogs(files);
-    }
+    // Only the importer can read gzip, which contains NULs.
+    const isBinary = text.includes("\0") && !text.startsWith("{");
+    if (isBinary || !text.trim()) importLogs(files);
+    else offer(file, text, await isValidText(file, text) ? "open" : "open-undecodable");
   } catch {
     send("failed", { reason: "file-unreadable", detail: file.name });
   }

@@ -68,11 +68,12 @@ export function importLogs(files) {
  * Lets the page decide what a file is. If the page asks to import its text, the file is imported under its name.
  * @param {File} file
  * @param {string} text
+ * @param {"open" | "open-undecodable"} event
  */
-export function offer(file, text) {
+export function offer(file, text, event = "open") {
   // Names are compared in NFC; see forms.js.
   offered = { file, text: text.normalize() };
-  send("open", offered.text);
+  send(event, offered.text);
 }
 
 export function connectLogs() {

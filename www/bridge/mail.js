@@ -12,11 +12,7 @@ const SIGNS = [
 ];
 
 /** @param {string} text */
-export function isMail(text) {
-  // UTF-16 without a byte order mark.
-  const source = text.slice(0, 2).includes("\0") ? text.replaceAll("\0", "") : text;
-  return !source.startsWith("PK\u0003\u0004") && SIGNS.some((sign) => sign.test(source));
-}
+export const isMail = (text) => !text.startsWith("PK\u0003\u0004") && SIGNS.some((sign) => sign.test(text));
 
 /** Reads one file at a time. The worker starts with the first. */
 export class MailReader {

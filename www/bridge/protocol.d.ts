@@ -4,9 +4,8 @@
 /** An operation that failed. See `src/text/failure.rs`. */
 export interface Failure {
   reason: "folder" | "file-unreadable" | "picture" | "video" | "video-unsupported" | "worker-blocked"
-    | "guessed-encoding"
     | `saved-file-${"incomplete" | "damaged" | "snapshot" | "empty" | "too-large" | "not-alone"}`;
-  /** The file names, the encoding, the policy directive, or the browser's error text. */
+  /** The file names, the policy directive, or the browser's error text. */
   detail?: string;
 }
 
@@ -18,6 +17,8 @@ export type MailItem = [origin: string, line: number, symbols: string];
 export interface ToPage {
   /** A link, scenario or log to open. */
   "open": string;
+  /** The same for a file that is not valid text. Its invalid bytes have been replaced. */
+  "open-undecodable": string;
   /** The query and the fragment of a Raftwerk link. */
   "link": string;
   "failed": Failure;

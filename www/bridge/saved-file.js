@@ -13,12 +13,6 @@ const HEAD_BYTES = 65_536;
 const SNAPSHOT = /^(?:.+\r?\n){0,9}?Snapshot-Content-Location:(.*(?:\r?\n[ \t].*)*)/i;
 
 /**
- * UTF-32 arrives with null characters beside each ASCII character.
- * @param {Blob} blob
- */
-const readHtml = async (blob) => (await readText(blob)).replaceAll("\0", "");
-
-/**
  * Whether a text is the start of a saved file. A log or a scenario that quotes one is not.
  * @param {string} text
  */
@@ -28,7 +22,7 @@ export const isSavedHtml = (text) => {
 };
 
 /** @param {File} file */
-export const isSavedFile = async (file) => isSavedHtml(await readHtml(file.slice(0, HEAD_BYTES)));
+export const isSavedFile = async (file) => isSavedHtml(await readText(file.slice(0, HEAD_BYTES)));
 
 /** @param {string} content The link as `saveSingleFile` has encoded it. */
 function decodeLink(content) {
@@ -42,7 +36,7 @@ function decodeLink(content) {
 /** @param {Blob} file */
 export async function openSavedFile(file) {
   if (file.size > MAX_BYTES) return send("failed", { reason: "saved-file-too-large" });
-  const html = await readHtml(file);
+  const html = await readText(file);
   const [, address] = html.match(SNAPSHOT) ?? [];
   if (address !== undefined) {
     const link = parseLink(address.replace(/\s/g, ""));

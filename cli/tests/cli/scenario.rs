@@ -12,24 +12,19 @@ fn a_scenario_gives_the_same_run_in_every_form() {
     assert_eq!(raftwerk(&["run", fragment], "").stdout, expected);
     assert_eq!(raftwerk(&["run", "-"], &link).stdout, expected);
     assert_eq!(raftwerk(&["run", "-"], utf16(SCENARIO)).stdout, expected);
-    assert_eq!(raftwerk(&["run", "-"], &utf16(SCENARIO)[2..]).stdout, expected);
 }
 
 #[test]
-fn a_guessed_encoding_keeps_the_title_and_is_named() {
+fn a_scenario_that_is_not_valid_text_is_refused() {
     let (start, end) = SCENARIO.split_once("Exercise").unwrap();
-    let link = |title: &[u8]| raftwerk(&["link", "-"], [start.as_bytes(), title, end.as_bytes()].concat());
-    let cases: [(&[u8], &str, &str); 4] = [
-        (b"\xdcbung: F\xfchrung", "Übung: Führung", "windows-1252"),
-        (b"Gr\xf6\xdfe", "Größe", "windows-1252"),
-        (b"Raft\xd1\xa1\xbe\xd9", "Raft选举", "GBK"),
-        (b"\xc3\x9cbung \xff", "Übung \u{fffd}", "UTF-8"),
-    ];
-    for (bytes, title, encoding) in cases {
-        let (guessed, exact) = (link(bytes), link(title.as_bytes()));
-        assert_eq!((guessed.status, guessed.stdout), (0, exact.stdout), "{title}");
-        assert!(guessed.stderr.contains(&format!("read as {encoding}")) && !exact.stderr.contains("read as"));
+    let with_title = |title: &[u8]| [start.as_bytes(), title, end.as_bytes()].concat();
+    let (windows_1252, gbk) = (with_title(b"ELEI\xc7\xc3O"), with_title(b"Raft\xd1\xa1\xbe\xd9"));
+    for file in [windows_1252, gbk, utf16(SCENARIO)[2..].to_vec()] {
+        let result = raftwerk(&["link", "-"], file);
+        assert_eq!((result.status, result.stdout.as_str()), (2, ""));
+        assert!(result.stderr.contains("<stdin> is not valid UTF-8 text; save it as UTF-8"), "{}", result.stderr);
     }
+    assert_eq!(raftwerk(&["link", "-"], with_title("\u{fffd}".as_bytes())).status, 0);
 }
 
 #[test]

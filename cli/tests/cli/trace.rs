@@ -34,6 +34,14 @@ fn a_fault_is_located_in_its_own_file() {
 }
 
 #[test]
+fn a_log_that_is_not_valid_text_is_checked_with_a_note() {
+    let log = [format!("{FIRST_LEADER}\n{SECOND_LEADER}\n").as_bytes(), b"ELEI\xc7\xc3O"].concat();
+    let (result, note) = (raftwerk(&["trace", "-"], &log), "One line has unreadable characters (first: <stdin>:3)");
+    assert!(result.status == 1 && result.stderr.contains(note), "{}", result.stderr);
+    assert!(raftwerk(&["trace", "-", "--json"], &log).json()["sections"][0]["notes"].to_string().contains(note));
+}
+
+#[test]
 fn closed_pipes_do_not_change_the_verdict() {
     let mut child = spawn(&["trace", "-"]);
     drop((child.stdout.take(), child.stderr.take()));

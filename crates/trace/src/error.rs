@@ -41,10 +41,6 @@ impl Limit {
 pub enum FileProblem {
     #[error("the file is empty")]
     Empty,
-    #[error("this is a binary file, not a text log")]
-    Binary,
-    #[error("this is a {0} archive; extract it first")]
-    Archive(String),
     #[error("the file cannot be read: {0}")]
     Unreadable(String),
     #[error("the limit is {max} {0}; import a shorter excerpt", max = .0.max())]
@@ -56,6 +52,13 @@ pub enum FileProblem {
 pub enum ReadError {
     #[error("no line is in a known Raft log format; describe the lines with patterns")]
     Nothing,
+    /// No line was understood, and this file may be in another encoding or not be text at all.
+    #[error(
+        "no line is in a known Raft log format, and {} has unreadable characters; \
+         extract it if it is an archive, or save it as UTF-8",
+        if .file.is_empty() { "the text" } else { .file }
+    )]
+    NothingReadable { file: String },
     #[error("one Raft group has more than {REPLICAS_MAX} nodes")]
     TooManyNodes,
     #[error("pattern {line}: {why}")]

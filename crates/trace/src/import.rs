@@ -123,6 +123,8 @@ pub struct Import {
     pub between_tests: usize,
     /// Lines about Raft that were left out because their node is unknown: their number, and the first one.
     pub unattributed: Option<(usize, u32)>,
+    /// Lines with characters that could not be decoded: their number, and the first one.
+    pub undecodable: Option<(usize, u32)>,
     /// Whether the lines of several servers were attributed to one, because no known prefix distinguishes them.
     pub has_mixed_servers: bool,
     /// The first rejected lines and the first unrelated ones, in order.

@@ -19,7 +19,7 @@
 //!
 //! | stage | modules |
 //! | --- | --- |
-//! | bytes to lines | `decode`, with `encoding` |
+//! | bytes to lines | `decode` |
 //! | remove the log collector's envelope | `unwrap` |
 //! | read the time | `timestamp`, `clock` |
 //! | read the statement | `readers`, which produce a `parsed_line` |
@@ -44,7 +44,6 @@ mod decode;
 mod detail;
 mod disjoint_sets;
 mod elections;
-mod encoding;
 mod error;
 mod evidence;
 mod format;
@@ -93,7 +92,6 @@ pub use clock::Clock;
 pub use coverage::{Check, Coverage};
 pub use detail::{ActualContent, Detail, Entry};
 pub use elections::{Cause, Election, Interval, listed_elections};
-pub use encoding::decode_text;
 pub use error::{FileProblem, Limit, ReadError};
 pub use format::Format;
 pub use import::{Excerpts, Import, Location, Restart, Section, Trace, UnreadLine};

@@ -80,10 +80,11 @@ impl Importer {
         })
     }
 
-    /// Reads one file to its end.
+    /// Reads one file to its end. It may be compressed with gzip, and is UTF-8 unless a byte order mark declares
+    /// UTF-16. [`Import::undecodable`] counts the lines with invalid bytes.
     ///
     /// # Errors
-    /// [`ReadError::File`] if it is not text, cannot be read, or exceeds a [`Limit`].
+    /// [`ReadError::File`] if it cannot be read, or exceeds a [`Limit`].
     pub fn add(&mut self, name: &str, source: &mut dyn Read) -> Result<(), ReadError> {
         self.import.files.push((name.to_owned(), self.line));
         self.splitter.start_file(name);
@@ -101,6 +102,10 @@ impl Importer {
             && let Some(line) = lines.next()?
         {
             self.line += 1;
+            if line.has_unreadable_characters() {
+                let (line_count, _) = self.import.undecodable.get_or_insert((0, self.line));
+                *line_count += 1;
+            }
             let start_line = record_start.take().unwrap_or(self.line);
             match unwrapper.unwrap(&line.text) {
                 Unwrapped::Line(text) => {
@@ -320,7 +325,10 @@ impl Importer {
                 let location = if name.is_empty() { "the text".to_owned() } else { name.clone() };
                 ReadError::Rejected { location, why: no_calls_reason(&import) }
             }
-            _ => ReadError::Nothing,
+            _ => match import.undecodable {
+                Some((_, line)) => ReadError::NothingReadable { file: import.locate(line).file.to_owned() },
+                None => ReadError::Nothing,
+            },
         })
     }
 }

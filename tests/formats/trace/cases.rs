@@ -1,10 +1,9 @@
 //! Small logs in the forms that people and systems produce. Most contain one true fault.
 
-use crate::trace::files::{case, fault_lines, import, leaders, path, replay_of, table, text, try_import};
+use crate::trace::files::{case, fault_lines, import, replay_of, table, text, try_import};
 use raftwerk::reports::logs::{EXAMPLE, Imported, narration, plain, report, scene};
 use raftwerk::trace::{FileProblem, Import, Importer, Limit, ReadError, Replay, Verdict, main_section};
 use serde_json::{Map, Value, json};
-use std::io::Write;
 
 const NONE: [u32; 0] = [];
 
@@ -266,54 +265,6 @@ fn a_finding_names_its_file_in_any_order() {
         let import = import(&order.map(|node| (format!("{node}.log"), of(node))));
         assert_eq!(report(&import)[0].faults[0].at.to_string(), "n2.log:4");
     }
-}
-
-fn gzip(bytes: &[u8]) -> Vec<u8> {
-    let mut encoder = flate2::write::GzEncoder::new(Vec::new(), flate2::Compression::fast());
-    encoder.write_all(bytes).and_then(|()| encoder.finish()).expect("in memory")
-}
-
-#[test]
-fn encodings_are_read_and_other_files_are_named() {
-    for name in ["L20-two-leaders.log.gz", "L20-utf-16.log"] {
-        assert_eq!(fault_lines(&text(std::fs::read(path("cases").join(name)).expect(name))), [2]);
-    }
-    // Line ends and surrogate pairs fall on chunk boundaries.
-    let log = format!("\u{feff}{}{EXAMPLE}", "😀.\r\n".repeat(70_000));
-    let big_endian: Vec<u8> = log.encode_utf16().flat_map(u16::to_be_bytes).collect();
-    let members = [gzip(&big_endian[..999]), gzip(&big_endian[999..])].concat();
-    for bytes in [members, log.replace("\r\n", "\n").replace('\n', "\r").into_bytes(), log.into_bytes()] {
-        assert_eq!(fault_lines(&text(bytes)), [70_013]);
-    }
-    assert_eq!(fault_lines(&text(EXAMPLE.replace(' ', "\u{a0}"))), [13]);
-    assert_eq!(error(""), "a.log: the file is empty");
-    assert_eq!(error(b"\x89PNG\r\n\x1a\n"), "a.log: this is a binary file, not a text log");
-    assert_eq!(error(b"PK\x03\x04"), "a.log: this is a zip archive; extract it first");
-    assert!(error(&gzip(EXAMPLE.as_bytes())[..90]).starts_with("a.log: the file cannot be read"));
-}
-
-#[test]
-fn names_keep_their_letters_in_windows_encodings_and_beside_a_stray_byte() {
-    let cases: [(&[u8], [&str; 2]); 5] = [
-        (b"M\xfcller leads 1\nM\xf6ller leads 2\n", ["1 Müller", "2 Möller"]),
-        // The first line is also valid UTF-8.
-        (b"\xd2\xbb leads 1\n\xb6\xfe leads 2\n", ["1 一", "2 二"]),
-        (b"M\xc3\xbcller leads 1 \xff\n\xe4\xba\x8c leads 2\n", ["1 Müller", "2 二"]),
-        (b"M\xc3\xbcller leads 1\n\xbd\xda\xb5\xe3 leads 2\n", ["1 Müller", "2 节点"]),
-        (b"Zoe\xcc\x88 leads 1\nZoe leads 2\n", ["1 Zoe\u{308}", "2 Zoe"]),
-    ];
-    for (log, expected) in cases {
-        assert_eq!(leaders(&try_import(&[("", log)], "{node} leads {term} => leader").unwrap()), expected);
-    }
-}
-
-#[test]
-fn a_long_log_can_change_from_gbk_to_utf8() {
-    let padding = "nothing happens\n".repeat(5_000);
-    // These Cyrillic letters are also valid GBK.
-    let log = [b"\xbd\xda\xb5\xe3 leads 1\n", padding.as_bytes(), "узел leads 2\n".as_bytes()].concat();
-    let trace = try_import(&[("", &log)], "{node} leads {term} => leader").unwrap();
-    assert_eq!(leaders(&trace), ["1 节点", "2 узел"]);
 }
 
 #[test]

@@ -5,6 +5,7 @@ mod clusters;
 mod collectors;
 mod damaged;
 mod diagnoses;
+mod encodings;
 mod endings;
 mod files;
 mod formats;

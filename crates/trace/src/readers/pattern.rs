@@ -13,10 +13,11 @@ use std::str::FromStr;
 const PATTERNS_MAX: usize = 200;
 const LENGTH_MAX: usize = 2_000;
 
-/// A number, a word in any script, a host name or an address. General and CJK punctuation end it.
+/// A number, a word in any script, a host name or an address. General and CJK punctuation end it, but an unreadable
+/// character does not.
 const NAME_REGEX: &str = concat!(
-    r"<nil>|\[[\da-fA-F]*:[\da-fA-F:]*\]:\d+|-?[\w\u{c0}-\u{1fff}\u{3040}-\u{d7ff}]+",
-    r"(?:(?:\.|-+)[\w\u{c0}-\u{1fff}\u{3040}-\u{d7ff}]+)*(?::\d{2,5}\b)?"
+    r"<nil>|\[[\da-fA-F]*:[\da-fA-F:]*\]:\d+|-?[\w\u{c0}-\u{1fff}\u{3040}-\u{d7ff}\u{fffd}]+",
+    r"(?:(?:\.|-+)[\w\u{c0}-\u{1fff}\u{3040}-\u{d7ff}\u{fffd}]+)*(?::\d{2,5}\b)?"
 );
 const NUMBER_REGEX: &str = r"-?\d+|None|null|nil";
 /// A time with an optional date and zone, such as `2024-05-01T12:00:03.5Z` or `00:03`, or a plain number.

@@ -10,6 +10,8 @@ pub enum Bridge {
     // Sent by the scripts.
     /// Opens a link, a scenario or a log.
     Open,
+    /// Like `Open`, for a file that is not valid text.
+    OpenUndecodable,
     /// Follows a Raftwerk link, given as its query and fragment.
     Link,
     /// An operation, such as reading a file, has failed.
@@ -50,6 +52,7 @@ impl Bridge {
     pub const fn name(self) -> &'static str {
         match self {
             Self::Open => "raftwerk:open",
+            Self::OpenUndecodable => "raftwerk:open-undecodable",
             Self::Link => "raftwerk:link",
             Self::CollectResults => "raftwerk:collect",
             Self::Failed => "raftwerk:failed",

@@ -151,9 +151,6 @@ impl Page {
                 self.view_state.select_event(event);
             }
             Effect::SetViewpoint(viewpoint) => self.control().set_viewpoint(viewpoint),
-            // This warning follows the attempt to open its file, and must not hide an error from that.
-            Effect::Notify(Notice::Failed(Failure::GuessedEncoding(_)))
-                if matches!(self.notice, Some(Notice::CannotOpen(_) | Notice::Differs(..) | Notice::NotKept)) => {}
             Effect::Notify(notice) => {
                 if matches!(notice, Notice::Failed(Failure::WorkerBlocked(_))) {
                     jobs::abandon_all(self);

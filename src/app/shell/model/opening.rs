@@ -12,8 +12,8 @@ use crate::app::panels::state_editor::model::update::StateEditorMsg;
 use crate::app::places::check_logs::model::state::{CheckLogsMsg, ImportedLogs};
 use crate::app::places::check_logs::model::update::fatal_error_message;
 use crate::app::stage::playback::model::player::PlaybackState;
-use crate::app::stage::saved_runs::model::current;
-use crate::app::stage::saved_runs::model::current::{RunsMsg, Source};
+use crate::app::stage::saved_runs::model::current::{self, RunsMsg, Source};
+use crate::app::stage::saved_runs::model::input;
 use crate::app::stage::saved_runs::model::store::migrate_tab;
 use crate::label;
 use crate::scenario::Run;
@@ -38,9 +38,7 @@ impl Page {
 
     fn open_by_content(&mut self, mut msg: RunsMsg, environment: &mut dyn PageEnvironment) {
         if let RunsMsg::OpenText(text) = &mut msg
-            && self.editor.is_some()
-            && self.session().is_some()
-            && !is_link_or_file(text)
+            && self.is_for_state_editor(text)
         {
             return self.edit_table(StateEditorMsg::Edit(EditorMsg::Paste(std::mem::take(text))), environment);
         }
@@ -69,6 +67,23 @@ impl Page {
         // as they are.
         if is_navigation || self.runs.generation() != generation_before {
             self.leave_previous_run(task_session, environment);
+        }
+    }
+
+    fn is_for_state_editor(&self, text: &str) -> bool {
+        self.editor.is_some() && self.session().is_some() && !is_link_or_file(text)
+    }
+
+    /// Handles a file that is not valid text. A log is imported, because its report points out the unreadable
+    /// characters. Anything else is refused, because it would be saved and shared with them.
+    fn open_undecodable(&mut self, text: &str, environment: &mut dyn PageEnvironment) {
+        let is_document = self.is_for_state_editor(text)
+            || !matches!(input::document(text), Ok(None))
+            || log_import::embedded_scenario(text).is_some();
+        if !is_document && log_import::may_be_log(text) {
+            self.import_text(text, environment);
+        } else {
+            self.notice = Some(Notice::Failed(Failure::NotUtf8));
         }
     }
 
@@ -127,6 +142,7 @@ impl Page {
         }
         match (msg, &mut self.imported_logs) {
             (CheckLogsMsg::Progress(percent), _) => self.import_percent = Some(percent),
+            (CheckLogsMsg::OpenUndecodable(text), _) => self.open_undecodable(&text, environment),
             (CheckLogsMsg::Cancel, _) => self.cancel_import(environment),
             (CheckLogsMsg::Failed, _) => {
                 self.notice = Some(Notice::Failed(Failure::Import(label!("trace-error-worker"))))

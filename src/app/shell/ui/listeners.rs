@@ -64,6 +64,9 @@ pub fn listen(send: &Callback<RootMsg>) -> Vec<EventListener> {
         listener(&document(), Bridge::Open.name(), |event| {
             app_message(Effect::Runs(RunsMsg::OpenText(payload(event))))
         }),
+        listener(&document(), Bridge::OpenUndecodable.name(), |event| {
+            app_message(PageMsg::CheckLogs(CheckLogsMsg::OpenUndecodable(payload(event))))
+        }),
         listener(&document(), Bridge::Failed.name(), |event| {
             app_message(Effect::Notify(Notice::Failed(serde_json::from_str(&payload(event)).ok()?)))
         }),

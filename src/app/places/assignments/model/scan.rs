@@ -82,14 +82,13 @@ pub fn scan(text: &str) -> Vec<FoundResult> {
     if text.starts_with("PK\u{3}\u{4}") {
         return Vec::new();
     }
-    // UTF-16 without a byte order mark arrives with a null character beside each ASCII character.
-    let control_characters = [("\0", ""), ("\r\n", "\n"), ("\r", "\n")];
+    let line_ends = [("\r\n", "\n"), ("\r", "\n")];
     // JSON writers escape the characters of markup.
     let json_escapes = [("\\u003c", "<"), ("\\u003C", "<"), ("\\u003e", ">"), ("\\u003E", ">"), ("\\u0026", "&")];
     // So do exports that hold HTML as text.
     let html_entities = [("&amp;", "&"), ("&lt;", "<"), ("&gt;", ">")];
     let mut text = Cow::Borrowed(text);
-    for (old, new) in control_characters.into_iter().chain(json_escapes).chain(html_entities) {
+    for (old, new) in line_ends.into_iter().chain(json_escapes).chain(html_entities) {
         if text.contains(old) {
             text = text.replace(old, new).into();
         }

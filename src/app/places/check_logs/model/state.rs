@@ -58,6 +58,8 @@ pub enum CheckLogsMsg {
     Section(usize),
     /// Shows the election table from this row on.
     FirstRow(usize),
+    /// Imports a file that is not valid text, unless it is a document. Its invalid bytes have been replaced.
+    OpenUndecodable(String),
     /// The worker has read this percentage of the files.
     Progress(u8),
     /// The worker has read new files.
@@ -317,7 +319,7 @@ impl ImportedLogs {
     /// The line counts and the caveats about the selected section.
     #[must_use]
     pub fn summary(&self) -> String {
-        let notes = |section| [report::notes(section), recorder_notes(&self.import, section)].concat();
+        let notes = |section| [report::notes(&self.import, section), recorder_notes(&self.import, section)].concat();
         let notes = self.import.sections.get(self.section_index).map(notes).unwrap_or_default();
         [vec![report::summary(&self.import)], notes].concat().join(" ")
     }

@@ -7,18 +7,32 @@ use crate::label;
 use crate::raft::REPLICAS_MAX;
 use crate::trace::{FileProblem, Limit, ReadError};
 
+fn file_label(file_name: &str) -> String {
+    if file_name.is_empty() { label!("trace-pasted") } else { file_name.to_owned() }
+}
+
+/// The message that is shown beside the patterns. `None` if the only problem is that they are missing.
+pub fn pattern_form_message(error: &ReadError) -> Option<String> {
+    match error {
+        ReadError::Nothing => None,
+        ReadError::NothingReadable { file } => Some(label!("trace-error-undecodable", file = file_label(file))),
+        _ => Some(error.to_string()),
+    }
+}
+
 /// The message for an error that ends the import. `None` if the user can remedy it with patterns for the log's lines.
 pub fn fatal_error_message(error: &ReadError) -> Option<String> {
     let (file_name, problem) = match error {
-        ReadError::Nothing | ReadError::Pattern { .. } | ReadError::Rejected { .. } => return None,
+        ReadError::Nothing
+        | ReadError::NothingReadable { .. }
+        | ReadError::Pattern { .. }
+        | ReadError::Rejected { .. } => return None,
         ReadError::TooManyNodes => return Some(label!("trace-error-nodes", max = REPLICAS_MAX)),
         ReadError::File { name: file_name, problem } => (file_name, problem),
     };
-    let file_label = if file_name.is_empty() { label!("trace-pasted") } else { file_name.clone() };
+    let file_label = file_label(file_name);
     Some(match problem {
         FileProblem::Empty => label!("trace-error-empty", file = file_label),
-        FileProblem::Binary => label!("trace-error-binary", file = file_label),
-        FileProblem::Archive(kind) => label!("trace-error-archive", file = file_label, kind = kind.as_str()),
         FileProblem::Unreadable(reason) => {
             label!("trace-error-unreadable", file = file_label, reason = reason.as_str())
         }
@@ -55,6 +69,7 @@ impl ImportedLogs {
             CheckLogsMsg::Progress(_)
             | CheckLogsMsg::Cancel
             | CheckLogsMsg::Failed
+            | CheckLogsMsg::OpenUndecodable(_)
             | CheckLogsMsg::Imported(_)
             | CheckLogsMsg::TakeOver
             | CheckLogsMsg::Close => {}

@@ -7,10 +7,11 @@ use crate::app::common::ui::button::{Button, ButtonKind};
 use crate::app::common::ui::controls::{click_handler, search_field};
 use crate::app::common::ui::number_field::input_value;
 use crate::app::places::check_logs::model::state::{CheckLogsMsg, ImportedLogs, ROWS, SEARCH_RESULTS_MAX};
+use crate::app::places::check_logs::model::update::pattern_form_message;
 use crate::app::places::check_logs::view::ending::{LastEvent, NodeEnding};
 use crate::app::places::check_logs::view::report::{ElectionRow, columns};
 use crate::label;
-use crate::trace::{ReadError, Replay};
+use crate::trace::Replay;
 use web_sys::{HtmlSelectElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
@@ -178,8 +179,7 @@ fn pattern_editor(imported_logs: &ImportedLogs, send: &TraceCallback) -> Html {
     let on_edit = send.reform(|event: InputEvent| {
         CheckLogsMsg::Patterns(event.target_unchecked_into::<HtmlTextAreaElement>().value())
     });
-    let error =
-        imported_logs.replay.as_ref().err().filter(|error| **error != ReadError::Nothing).map(ToString::to_string);
+    let error = imported_logs.replay.as_ref().err().and_then(pattern_form_message);
     html! {
         <div class="field">
             <pre>{ imported_logs.sample() }</pre>

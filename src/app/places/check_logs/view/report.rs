@@ -240,12 +240,16 @@ fn restart_reason(restart: Restart) -> String {
     }
 }
 
-/// Caveats about the times and nodes of a section.
+/// Caveats about the text, times and nodes of a section.
 #[must_use]
-pub fn notes(section: &Section) -> Vec<String> {
+pub fn notes(import: &Import, section: &Section) -> Vec<String> {
     let (clock, reordered_count, omitted_observers) = (section.clock, section.trace.moved, section.omitted_observers);
     let reformatted_nodes = Some(section.reformatted).filter(|nodes| !nodes.is_empty());
     let notes = [
+        import.undecodable.map(|(count, line)| {
+            let first_location = import.locate(line);
+            label!("trace-undecodable", count = count, place = place(first_location.file, first_location.line))
+        }),
         section.restart.map(|restart| label!("trace-restart-note", reason = restart_reason(restart))),
         reformatted_nodes.map(|nodes| label!("trace-reformatted", nodes = node_names(&section.trace, nodes))),
         clock.is_none().then(|| label!("trace-no-times")),
@@ -344,8 +348,12 @@ pub fn report(import: &Import) -> Vec<SectionReport> {
             hints: HintRow::all(import, section, trace, &verdict),
             ending: node_endings(import, section, trace, &verdict, elections.last()),
             unchecked: unchecked(trace, &verdict.coverage, &elections),
-            notes: [notes(section), describe_print_mistakes(&verdict.suspicions), recorder_notes(import, section)]
-                .concat(),
+            notes: [
+                notes(import, section),
+                describe_print_mistakes(&verdict.suspicions),
+                recorder_notes(import, section),
+            ]
+            .concat(),
             columns: columns(trace),
         }
     };

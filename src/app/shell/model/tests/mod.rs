@@ -95,14 +95,23 @@ fn no_message_changes_the_run_behind_an_imported_log() {
 }
 
 #[test]
-fn a_guessed_encoding_is_named_unless_the_file_was_refused() {
-    let warning = Notice::Failed(serde_json::from_str(r#"{"reason":"guessed-encoding","detail":"GBK"}"#).unwrap());
-    for (file, opens) in [(r#"{"format":1,"protocol":{"classic":{}}}"#, true), (r#"{"format":1}"#, false)] {
+fn a_document_that_is_not_valid_text_is_refused() {
+    let scenario = "{\"format\":1,\"protocol\":{\"classic\":{}},\"title\":\"\u{fffd}bung\"}";
+    for file in [scenario.to_owned(), scenario.replace(',', ",\n"), format!("Try this:\n{scenario}")] {
         let mut visit = Visit::new("");
-        visit.send(Effect::Runs(RunsMsg::OpenText(file.to_owned())));
-        visit.send(Effect::Notify(warning.clone()));
-        assert_eq!(visit.page.notice.unwrap() == warning, opens);
+        let generation = visit.page.runs.generation();
+        visit.send(PageMsg::CheckLogs(CheckLogsMsg::OpenUndecodable(file)));
+        assert_eq!(visit.page.notice, Some(Notice::Failed(crate::text::Failure::NotUtf8)));
+        assert_eq!(visit.page.runs.generation(), generation);
     }
+}
+
+#[test]
+fn a_log_that_is_not_valid_text_opens_with_a_note() {
+    let mut visit = Visit::new("");
+    let log = "{\"node\":\"ELEI\u{fffd}\u{fffd}O\",\"role\":\"leader\",\"term\":1}";
+    visit.send(PageMsg::CheckLogs(CheckLogsMsg::OpenUndecodable(log.to_owned())));
+    assert!(visit.page.imported_logs.unwrap().summary().contains("One line has unreadable characters"));
 }
 
 #[test]

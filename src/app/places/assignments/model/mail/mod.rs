@@ -2,7 +2,8 @@
 //! mail or a mailbox, including its attachments. Each result is returned as its
 //! [symbols](crate::app::places::assignments::model::submission), with a description of where it was found.
 //!
-//! `mail-parser` does the decoding. Only the log worker calls this module, so the page's wasm file does not contain it.
+//! `mail-parser` splits mailboxes, and decodes each part by the charset that it declares. Only the log worker calls
+//! this module, so the page's wasm file does not contain it.
 
 mod split;
 
@@ -11,9 +12,10 @@ use super::collection::{NO_RESULT, ReceivedResult, UNDECODED};
 use super::scan::{ENTRIES_MAX, scan};
 use super::submission::END;
 use crate::scenario::plain;
-use crate::trace::decode_text;
+use encoding_rs::UTF_8;
 use mail_parser::decoders::base64::base64_decode;
 use mail_parser::decoders::html::html_to_text;
+use mail_parser::mailbox::mbox::MessageIterator;
 use mail_parser::{Message, MessageParser, MessagePart, MimeHeaders, PartType};
 
 /// How deeply mails may be attached to each other.
@@ -29,8 +31,14 @@ fn is_intact(symbols: &str) -> bool {
     symbols.strip_suffix(END).and_then(strip_valid_checksum).is_some()
 }
 
-fn results_in_text(bytes: &[u8]) -> Vec<MailResult> {
-    scan(&String::from_utf8_lossy(bytes)).into_iter().map(|(_, symbols)| (String::new(), symbols)).collect()
+fn results_in_text(text: &str) -> Vec<MailResult> {
+    scan(text).into_iter().map(|(_, symbols)| (String::new(), symbols)).collect()
+}
+
+/// A result is ASCII, so it is found even if the text around it is not valid.
+fn results_in_bytes(bytes: &[u8]) -> Vec<MailResult> {
+    let (text, ..) = UTF_8.decode(bytes);
+    results_in_text(&text)
 }
 
 /// Puts the name of a mail or an attachment before the origin of its results. If there are none, this adds a
@@ -62,7 +70,7 @@ fn results_in_part(part: &MessagePart<'_>, depth: usize) -> Vec<MailResult> {
         PartType::Html(html) => {
             // `html_to_text` mistakes a result in angle brackets for a tag, and drops it. So scan both the HTML and its
             // text, and keep the reading with more intact results.
-            let readings = [html, html_to_text(html).as_str()].map(|text| results_in_text(text.as_bytes()));
+            let readings = [html, html_to_text(html).as_str()].map(results_in_text);
             readings.into_iter().max_by_key(|results| (intact_count(results), results.len())).unwrap_or_default()
         }
         // A saved mail is often attached as an ordinary file.
@@ -70,9 +78,9 @@ fn results_in_part(part: &MessagePart<'_>, depth: usize) -> Vec<MailResult> {
             .into_iter()
             .map(|(origin, _, symbols)| (origin, symbols))
             .collect(),
-        _ => results_in_text(part.contents()),
+        _ => results_in_bytes(part.contents()),
     };
-    results.extend(salvage_base64(part).iter().flat_map(|bytes| results_in_text(bytes)));
+    results.extend(salvage_base64(part).iter().flat_map(|bytes| results_in_bytes(bytes)));
     let media_type = part
         .content_type()
         .map(|content_type| format!("{}/{}", content_type.ctype(), content_type.subtype().unwrap_or_default()));
@@ -110,7 +118,7 @@ fn results_in_message(message: &Message<'_>, depth: usize) -> Vec<MailResult> {
         }
     }
     // A result in the subject counts too, unless it is only the beginning of one in the body.
-    let mut subject_results = results_in_text(message.subject().unwrap_or_default().as_bytes());
+    let mut subject_results = results_in_text(message.subject().unwrap_or_default());
     subject_results
         .retain(|(_, subject_symbols)| !results.iter().any(|(_, symbols)| symbols.starts_with(subject_symbols)));
     results.append(&mut subject_results);
@@ -121,15 +129,11 @@ fn results_in_message(message: &Message<'_>, depth: usize) -> Vec<MailResult> {
 }
 
 fn results_in_mail(source: &[u8], depth: usize) -> Vec<MailResult> {
-    // Each part names its encoding, but a subject may not.
-    let mail = split::without_separator(source);
-    let (headers, body) = mail.split_at(split::header_block(mail).len());
-    let mail = [decode_text(headers).0.as_bytes(), body].concat();
     let mut results =
-        MessageParser::new().parse(&mail).map(|message| results_in_message(&message, depth)).unwrap_or_default();
+        MessageParser::new().parse(source).map(|message| results_in_message(&message, depth)).unwrap_or_default();
     // Text that was pasted around a mail belongs to none of its parts.
-    results.append(&mut results_in_text(split::epilogue(source)));
-    let mut stray_results = results_in_text(source);
+    results.append(&mut results_in_bytes(split::epilogue(source)));
+    let mut stray_results = results_in_bytes(source);
     stray_results.retain(|(_, symbols)| {
         is_intact(symbols) && !results.iter().any(|(_, listed_symbols)| listed_symbols == symbols)
     });
@@ -137,19 +141,43 @@ fn results_in_mail(source: &[u8], depth: usize) -> Vec<MailResult> {
     with_origin("", results)
 }
 
-/// The results in a text that may hold several mails, and other text before them.
-fn results_in_source(bytes: &[u8], depth: usize) -> Vec<ReceivedResult> {
-    let bytes = split::normalized(bytes);
-    let mut mail_starts = split::mail_starts(&bytes).peekable();
+/// The results in a text that may hold the sources of several mails, and other text before them.
+fn results_in_pasted_sources(bytes: &[u8], depth: usize) -> Vec<ReceivedResult> {
+    let mut mail_starts = split::mail_starts(bytes).peekable();
     let end_offset = |next_start: Option<&(usize, usize)>| next_start.map_or(bytes.len(), |&(_, offset)| offset);
-    let leading_results = scan(&String::from_utf8_lossy(&bytes[..end_offset(mail_starts.peek())]));
+    let (leading_text, ..) = UTF_8.decode(&bytes[..end_offset(mail_starts.peek())]);
     let mut results: Vec<_> =
-        leading_results.into_iter().map(|(line_number, symbols)| (String::new(), line_number, symbols)).collect();
+        scan(&leading_text).into_iter().map(|(line_number, symbols)| (String::new(), line_number, symbols)).collect();
     while let Some((line_number, start_offset)) = mail_starts.next().filter(|_| results.len() <= ENTRIES_MAX) {
         let items = results_in_mail(&bytes[start_offset..end_offset(mail_starts.peek())], depth);
         results.extend(items.into_iter().map(|(origin, symbols)| (origin, line_number, symbols)));
     }
     results
+}
+
+fn results_in_mailbox(bytes: &[u8], depth: usize) -> Vec<ReceivedResult> {
+    let (mut results, mut lines_before) = (Vec::new(), 0);
+    for message in MessageIterator::new(bytes).map_while(Result::ok) {
+        // The separator is not part of the message.
+        lines_before += 1;
+        // A mail program may show a source with its separator, so further sources may have been pasted after it.
+        let items = results_in_pasted_sources(message.contents(), depth);
+        results.extend(items.into_iter().map(|(origin, line, symbols)| (origin, lines_before + line, symbols)));
+        lines_before += memchr::memchr_iter(b'\n', message.contents()).count();
+        if results.len() > ENTRIES_MAX {
+            break;
+        }
+    }
+    results
+}
+
+fn results_in_source(bytes: &[u8], depth: usize) -> Vec<ReceivedResult> {
+    let bytes = split::normalized(bytes);
+    if bytes.starts_with(b"From ") {
+        results_in_mailbox(&bytes, depth)
+    } else {
+        results_in_pasted_sources(&bytes, depth)
+    }
 }
 
 /// Each result, and each mail or attachment without one: its origin, the first line of its mail, and its symbols.

@@ -1,7 +1,7 @@
-//! Finds where each mail starts, in a mailbox file or in a text into which a lecturer has pasted the sources of several
-//! mails. A mail's *source* is its raw text, with all headers.
+//! Finds where each mail starts, in a text into which a lecturer has pasted the sources of several mails. A mail's
+//! *source* is its raw text, with all headers.
 
-use mail_parser::decoders::charsets::map::charset_decoder;
+use encoding_rs::Encoding;
 use mail_parser::{MessageParser, MimeHeaders};
 
 /// The source of a mail has one of these headers. The summary above a quoted or forwarded text has none.
@@ -37,19 +37,17 @@ pub fn has_raw_headers(bytes: &[u8]) -> bool {
     margin(bytes).is_some()
 }
 
-/// Undoes what editors do to a source: UTF-16, a byte order mark, other line ends, trailing spaces and indentation.
+/// Undoes what editors do to a source: a byte order mark, other line ends, trailing spaces and indentation.
 pub fn normalized(bytes: &[u8]) -> Vec<u8> {
-    // UTF-16 shows in a byte order mark, or in the zero byte of a first ASCII character.
-    let decode = match bytes {
-        [0xff, 0xfe, ..] | [_, 0, ..] => charset_decoder(b"utf-16le"),
-        [0xfe, 0xff, ..] | [0, ..] => charset_decoder(b"utf-16be"),
-        _ => None,
+    // Without a mark, the bytes stay as they are, because each part declares its own charset.
+    let mut bytes = match Encoding::for_bom(bytes) {
+        Some((encoding, _)) => encoding.decode_with_bom_removal(bytes).0.into_owned().into_bytes(),
+        None => bytes.to_vec(),
     };
-    let mut bytes = decode.map_or_else(|| bytes.to_vec(), |decode| decode(bytes).into_bytes());
     if !bytes.contains(&b'\n') {
         bytes.iter_mut().filter(|byte| **byte == b'\r').for_each(|byte| *byte = b'\n');
     }
-    let bytes = bytes.strip_prefix("\u{feff}".as_bytes()).unwrap_or(&bytes);
+    let bytes = bytes.as_slice();
     // Remove a margin only if no source header starts its line. Otherwise the indented one may be a continuation line,
     // as in the list of header names in a DKIM signature.
     let margin = margin(bytes).filter(|_| !lines(bytes).any(is_source_header)).unwrap_or_default();
@@ -63,7 +61,7 @@ pub fn normalized(bytes: &[u8]) -> Vec<u8> {
 }
 
 /// The headers at the start of a text, with their folded lines.
-pub fn header_block(bytes: &[u8]) -> &[u8] {
+fn header_block(bytes: &[u8]) -> &[u8] {
     let header_lines =
         lines(bytes).take_while(|line| header_name(line).is_some() || matches!(line, [b' ' | b'\t', ..]));
     &bytes[..header_lines.map(<[u8]>::len).sum()]
@@ -77,14 +75,12 @@ fn closing_line(headers: &[u8]) -> Option<String> {
 
 /// The line number and the offset of each mail in a normalized text. Attached mails stay inside their mail.
 pub fn mail_starts(bytes: &[u8]) -> impl Iterator<Item = (usize, usize)> {
-    let (mut next_offset, mut headers_end, mut is_after_separator) = (0, 0, true);
+    let (mut next_offset, mut headers_end) = (0, 0);
     // The line that will end the current multipart mail. Until then, headers belong to its parts.
     let mut awaited_closing_line = None::<String>;
     (1..).zip(lines(bytes)).filter_map(move |(line_number, line)| {
         let offset = next_offset;
         next_offset += line.len();
-        // In a mailbox file, a line that starts with "From " separates the mails. So does the start of the text.
-        let is_separated = std::mem::replace(&mut is_after_separator, line.starts_with(b"From "));
         awaited_closing_line.take_if(|text| line.starts_with(text.as_bytes()));
         if offset < headers_end || header_name(line).is_none() {
             return None;
@@ -96,18 +92,12 @@ pub fn mail_starts(bytes: &[u8]) -> impl Iterator<Item = (usize, usize)> {
         let has_subject_or_sender =
             lines(headers).any(|line| line.starts_with(b"Subject:") || line.starts_with(b"From:"));
         let starts_mail =
-            if is_separated { is_source || has_subject_or_sender } else { is_source && awaited_closing_line.is_none() };
+            if offset == 0 { is_source || has_subject_or_sender } else { is_source && awaited_closing_line.is_none() };
         starts_mail.then(|| {
             awaited_closing_line = closing_line(headers);
             (line_number, offset)
         })
     })
-}
-
-/// A mail without the line that introduces the next one in a mailbox.
-pub fn without_separator(mail: &[u8]) -> &[u8] {
-    let separator = lines(mail).last().filter(|line| line.starts_with(b"From "));
-    &mail[..mail.len() - separator.map_or(0, <[u8]>::len)]
 }
 
 /// The text after the last part of a multipart mail.

@@ -25,6 +25,10 @@ fn multipart(kind: &str, parts: &[String]) -> String {
     format!("Content-Type: multipart/{kind};\n\tboundary=\"{kind}\"\n\n--{kind}\n{parts}\n--{kind}--")
 }
 
+fn in_mailbox(mail: &str) -> String {
+    format!("From - Mon Jan  5 10:00:00 2026\n{}\n", mail.replace("\nFrom ", "\n>From "))
+}
+
 fn utf16(text: &str) -> Vec<u8> {
     text.encode_utf16().flat_map(u16::to_le_bytes).collect()
 }
@@ -67,8 +71,8 @@ fn a_result_is_read_once_through_every_layer() {
         ] {
             assert_eq!(ids(&saved), ["ann"], "{saved}");
         }
-        assert_eq!(ids(utf16(&source)), ["ann"], "{source}");
-        assert_eq!(ids(format!("From - Mon Jan  5 10:00:00 2026\n{source}\n").repeat(2)), ["ann"; 2], "{source}");
+        assert_eq!(ids(utf16(&format!("\u{feff}{source}"))), ["ann"], "{source}");
+        assert_eq!(ids(in_mailbox(&source).repeat(2)), ["ann"; 2], "{source}");
     }
 }
 
@@ -80,7 +84,7 @@ fn every_mail_and_attachment_without_a_result_is_named() {
         mail("b", &multipart("mixed", &["\nSee the attachment.".into(), word.clone()])),
         mail("c", &multipart("mixed", &[encoded("text/plain", result("cy")), word])),
     ];
-    let mailbox = mails.map(|mail| format!("From - Mon Jan  5 10:00:00 2026\n{mail}\n")).concat();
+    let mailbox = mails.map(|mail| in_mailbox(&mail)).concat();
     let all = read(mailbox.as_bytes());
     let listed: Vec<_> = all.iter().map(|(origin, line, text)| (origin.as_str(), *line, text == NO_RESULT)).collect();
     let expected = [
@@ -128,10 +132,35 @@ fn a_truncated_or_too_deeply_nested_mail_is_listed() {
 }
 
 #[test]
-fn a_subject_in_an_unnamed_encoding_stays_readable() {
-    for (bytes, subject) in [(&b"\xdcbung"[..], "Übung"), (b"\xd7\xf7\xd2\xb5", "作业")] {
-        let source = [b"Subject: ", bytes, b"\nMIME-Version: 1.0\n\n", result("ann").as_bytes()].concat();
-        assert_eq!(read(&source)[0].0, subject);
-        assert_eq!(ids(source), ["ann"]);
-    }
+fn a_subject_in_an_undeclared_charset_is_not_guessed_and_its_result_is_found() {
+    let source = [b"Subject: \xdcbung\nMIME-Version: 1.0\n\n\xd7\xf7 ", result("ann").as_bytes()].concat();
+    assert_eq!(read(&source)[0].0, "\u{fffd}bung");
+    assert_eq!(ids(source), ["ann"]);
+}
+
+#[test]
+fn raw_bytes_in_a_mailbox_are_read_in_the_charset_that_their_mail_declares() {
+    let headers = b"From - Mon Jan  5 10:00:00 2026\nContent-Type: text/plain; charset=gbk\n\n";
+    let full_width = result("ann").into_bytes().into_iter().flat_map(|byte| [0xa3, byte + 0x80]);
+    assert_eq!(ids(headers.iter().copied().chain(full_width).collect::<Vec<_>>()), ["ann"]);
+}
+
+#[test]
+fn an_attachment_with_a_byte_order_mark_is_decoded_before_its_markup_is_skipped() {
+    let code = result("ann");
+    let html = format!("\u{feff}{}<wbr>{}", &code[..40], &code[40..]);
+    assert_eq!(ids(mail("a", &encoded("application/octet-stream; name=a.html", utf16(&html)))), ["ann"]);
+}
+
+#[test]
+fn a_result_after_an_unescaped_separator_in_a_mailbox_is_still_found() {
+    let mailbox = format!("From - Mon Jan  5 10:00:00 2026\n{}", mail("a", &format!("\nFrom me,\n{}", result("ann"))));
+    assert_eq!(ids(mailbox), [NO_RESULT, "ann"]);
+}
+
+#[test]
+fn sources_can_be_pasted_before_and_after_one_with_a_separator() {
+    let source = |id| mail(id, &encoded("text/plain", result(id)));
+    assert_eq!(ids(in_mailbox(&source("a")) + &source("b")), ["a", "b"]);
+    assert_eq!(ids(source("a") + &in_mailbox(&source("b"))), ["a", "b"]);
 }

@@ -173,6 +173,20 @@ fn a_record_of_several_lines_is_cited_by_its_first() {
 }
 
 #[test]
+fn csv_cells_may_have_spaces_before_their_quotes_and_rows_may_have_blank_lines_between_them() {
+    let row = |node| format!(r#"{node}, "{{""node"":""{node}é"",""role"":""leader"",""term"":2}}", "x""#);
+    let import = text(format!("\"host\", \"message\", \"pod\"\n{}\n\n  \n{}", row("a"), row("b")));
+    assert_eq!(fault_lines(&import), [5]);
+    assert_eq!(import.nodes(), ["aé", "bé"]);
+}
+
+#[test]
+fn a_csv_quote_that_is_never_closed_hides_only_a_limited_number_of_rows() {
+    let rows = "a,10:00:00 a became leader at term 2\nb,10:00:01 b became leader at term 2\n";
+    assert_eq!(fault_lines(&text(format!("host,message\na,\"cut off\n{}{rows}", "a,idle\n".repeat(199)))), [203]);
+}
+
+#[test]
 fn a_bracket_that_starts_no_export_hides_no_line() {
     let log = "[\na became leader at term 2\nb became leader at term 2\n";
     assert_eq!([log.to_owned(), format!("{log}]\n")].map(|log| fault_lines(&text(log))), [[3], [3]]);

@@ -17,7 +17,9 @@ pub struct Table {
 }
 
 fn quoted(text: &str) -> String {
-    format!("\"{}\"", text.replace('"', "\"\""))
+    let mut escaped = vec![0; 2 * text.len()];
+    let (_, _, length) = csv_core::quote(text.as_bytes(), &mut escaped, b'"', b'"', /* double_quote */ true);
+    format!("\"{}\"", String::from_utf8_lossy(&escaped[..length]))
 }
 
 impl Cell {

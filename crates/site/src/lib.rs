@@ -24,7 +24,7 @@ pub use assets::SOURCES;
 pub use files::{Site, base_url};
 #[cfg(feature = "build")]
 pub use manual::{package_docs, with_published_links};
-pub use pages::{Page, escape};
+pub use pages::Page;
 #[cfg(feature = "build")]
 pub use recipe::Recipe;
 #[cfg(feature = "serve")]

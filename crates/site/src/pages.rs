@@ -3,6 +3,7 @@
 
 use crate::files::Site;
 use anyhow::Result;
+use html_escape::encode_double_quoted_attribute as escape;
 
 /// The pages with this tag get preview tags and are listed in the sitemap.
 const PUBLIC_PAGE_TAG: &str = r#"<meta property="og:type""#;
@@ -19,11 +20,6 @@ pub struct Page<'a> {
     pub content: &'a str,
     pub navigation_label: &'a str,
     pub navigation: &'a str,
-}
-
-/// Escapes text for HTML or XML, including attribute values in double quotes.
-pub fn escape(text: &str) -> String {
-    text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;").replace('"', "&quot;")
 }
 
 /// As many sentences of a paragraph as a search engine shows, and at least one.
@@ -47,7 +43,7 @@ pub(crate) fn relative_root_url(path: &str) -> String {
 
 /// The absolute URL of a page, escaped for an attribute.
 fn public_url(base_url: &str, path: &str) -> String {
-    escape(&format!("{base_url}{path}").replace("/index.html", "/"))
+    escape(&format!("{base_url}{path}").replace("/index.html", "/")).into_owned()
 }
 
 /// Splits the path of a lesson's article, `read/<language>/<page>`, into its language and page.

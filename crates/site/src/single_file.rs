@@ -4,10 +4,10 @@
 //! prefixed with its length, and written in base 85, which is 6 % shorter than base 64.
 
 use crate::files::{LINKED_LESSONS, Site, is_precompressed};
-use crate::pages::escape;
 use anyhow::Result;
 use base64::prelude::{BASE64_STANDARD, Engine};
 use flate2::{Compression, write::GzEncoder};
+use html_escape::encode_double_quoted_attribute as escape;
 use std::collections::BTreeMap;
 use std::io::Write;
 

@@ -6,7 +6,7 @@
 
 use super::content::{Chapter, Content, Lesson, LessonText, OutlineLine, Successor};
 use super::markup::{ChapterRef, collapsed_details, element, escape_prose, link, question};
-use crate::pages::escape;
+use html_escape::encode_double_quoted_attribute as escape;
 
 /// Splits a text before its concluding “Rule:”. The second part may be empty.
 fn split_rule<'a>(content: &Content, text: &'a str) -> (&'a str, &'a str) {

@@ -2,7 +2,7 @@
 //! `summary` are escaped.
 
 use super::content::{Chapter, Content, Figure};
-use crate::pages::escape;
+use html_escape::encode_double_quoted_attribute as escape;
 
 /// A figure wider than this many pixels is placed below its text instead of beside it.
 const NARROW_FIGURE_MAX: u32 = 600;

@@ -2,7 +2,7 @@
 
 use super::content::{COURSE_SECTION, Content};
 use super::markup::{element, link};
-use crate::pages::escape;
+use html_escape::encode_double_quoted_attribute as escape;
 
 pub(super) const INDEX_PAGE: &str = "index";
 

@@ -6,8 +6,8 @@
 
 use super::content::{Content, Story, StoryChapter, StoryChapterText};
 use super::markup::{ChapterRef, collapsed_details, element, escape_prose, link};
-use crate::pages::escape;
 use anyhow::{Context, Result};
+use html_escape::encode_double_quoted_attribute as escape;
 use serde_json::Value;
 
 /// Joins sentences into a paragraph, without the asterisks that mark phrases.

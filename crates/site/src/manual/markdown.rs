@@ -2,7 +2,8 @@
 //! from the index page, the navigation.
 
 use super::section_list::{Heading, LONG_PAGE_WORDS, section_list};
-use crate::pages::{description, escape};
+use crate::pages::description;
+use html_escape::encode_double_quoted_attribute as escape;
 use pulldown_cmark::{Event, Options, Parser, Tag, TagEnd, html};
 use std::collections::BTreeMap;
 

@@ -5,8 +5,9 @@ mod section_list;
 mod sources;
 
 use crate::files::Site;
-use crate::pages::{Page, escape, relative_root_url};
+use crate::pages::{Page, relative_root_url};
 use anyhow::{Context, Result, ensure};
+use html_escape::encode_double_quoted_attribute as escape;
 use markdown::{Section, html_path};
 use std::path::Path;
 

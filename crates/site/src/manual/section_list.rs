@@ -1,6 +1,6 @@
 //! The list of sections at the top of a long page of the manual.
 
-use crate::pages::escape;
+use html_escape::encode_double_quoted_attribute as escape;
 use pulldown_cmark::HeadingLevel;
 
 /// A shorter page can be skimmed by scrolling.

@@ -7,6 +7,7 @@ use crate::label;
 use crate::lesson::{Course, LessonStart};
 use crate::scenario::{Chapter, Run, plain};
 use crate::session::Session;
+use html_escape::encode_quoted_attribute;
 
 /// The maximum number of choices in a question.
 const CHOICES_MAX: usize = 4;
@@ -105,11 +106,6 @@ fn changed_url(address: &str, change: impl FnOnce(&mut Route)) -> String {
     route.to_url(address.split(['?', '#']).next().unwrap_or_default())
 }
 
-/// Escapes text for an HTML attribute.
-fn escape_attribute(text: &str) -> String {
-    text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;").replace('"', "&quot;").replace('\'', "&#39;")
-}
-
 /// The HTML that embeds the run, at its current position, in another page.
 #[must_use]
 pub fn embed_run(session: &Session, address: &str) -> String {
@@ -139,7 +135,8 @@ fn chapter_link(course: &Course, address: &str, hides_answers: bool) -> String {
 fn iframe(title: &str, link: &str, (width, height): (u32, u32)) -> String {
     // The title is reduced to one line of at most 80 characters.
     let (title, url) = (plain(title, 80), changed_url(link, |route| route.other_parameters.set("embed", Some(""))));
-    let (title, url) = (escape_attribute(if title.is_empty() { PRODUCT } else { &title }), escape_attribute(&url));
+    let title = encode_quoted_attribute(if title.is_empty() { PRODUCT } else { &title });
+    let url = encode_quoted_attribute(&url);
     format!(
         "<iframe src=\"{url}\" title=\"{title}\" width=\"{width}\" height=\"{height}\" loading=\"lazy\" \
          style=\"border: 0; max-width: 100%\"></iframe>"
@@ -176,7 +173,7 @@ mod tests {
         let mut session = Session::newcomer();
         session.set_title("\"><script>'&".to_owned());
         let code = embed_run(&session, "https://example.org/a?b&c");
-        assert!(code.contains("title=\"&quot;&gt;&lt;script&gt;&#39;&amp;\""), "{code}");
+        assert!(code.contains("title=\"&quot;&gt;&lt;script&gt;&#x27;&amp;\""), "{code}");
         assert!(code.contains("src=\"https://example.org/a?b&amp;c&amp;embed#"), "{code}");
     }
 }

@@ -5,6 +5,7 @@
 use super::{finding, wording};
 use crate::experiment::{Measure, Report, Summary, Sweep, published, ranked};
 use crate::label;
+use html_escape::encode_quoted_attribute;
 use std::fmt::Write;
 
 /// Each curve differs in colour and in its dashes.
@@ -80,15 +81,11 @@ fn y_of_share(share: f64) -> f64 {
     MARGIN_TOP + (1.0 - share) * PLOT_HEIGHT
 }
 
-fn escaped(text: &str) -> String {
-    text.replace('&', "&amp;").replace('<', "&lt;").replace('"', "&quot;")
-}
-
 fn write_text(svg: &mut String, (x, y): (f64, f64), anchor: &str, content: &str) {
     let _ = write!(
         svg,
         r#"<text x="{x:.1}" y="{y:.1}" text-anchor="{anchor}" fill="currentColor">{}</text>"#,
-        escaped(content)
+        encode_quoted_attribute(content)
     );
 }
 
@@ -247,7 +244,7 @@ pub fn sweep_chart(
 }
 
 fn svg_document(svg: &str, (width, height): (f64, f64), name: &str, is_export: bool) -> String {
-    let name = escaped(name);
+    let name = encode_quoted_attribute(name);
     // For an export, this text ends the `<svg>` tag and adds a white rectangle. The `>` after `{background}` below then
     // closes that rectangle.
     let background = if is_export {

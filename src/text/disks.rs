@@ -7,7 +7,6 @@ use crate::raft::{ReplicaId, ReplicaSet};
 use crate::sim::{DiskNote, Durations, LossCause, Sim, SyncMode, WorkKind};
 use crate::tr;
 
-#[deny(clippy::wildcard_enum_match_arm)]
 impl Phrases {
     /// Formats a duration, in seconds if it is one second or longer.
     pub fn duration(self, duration_us: u64) -> String {
@@ -26,7 +25,6 @@ impl Phrases {
             WorkKind::Apply if self.terminology().pulls => tr!(for self, "work-apply-records", count = entries),
             WorkKind::Apply => tr!(for self, "work-apply-entries", count = entries),
             WorkKind::Snapshot => tr!(for self, "work-snapshot"),
-            _ => unreachable!("{kind:?} has no phrase"),
         }
     }
 

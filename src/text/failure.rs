@@ -12,7 +12,6 @@ const DETAIL_LENGTH_MAX: usize = 300;
 /// A browser operation that failed or was incomplete. The scripts in `www/bridge` send it as JSON.
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
 #[serde(tag = "reason", content = "detail", rename_all = "kebab-case")]
-#[non_exhaustive]
 pub enum Failure {
     /// Logs were not imported, for this reason.
     Import(String),

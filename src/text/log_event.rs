@@ -11,7 +11,6 @@ pub(crate) fn node(id: ReplicaId) -> Sentence {
 }
 
 /// Describes an event. `term_word` is the protocol's word for a term.
-#[deny(clippy::wildcard_enum_match_arm)]
 pub(crate) fn describe(phrases: Phrases, term_word: &str, event: &Event) -> Sentence {
     // Formats a message with the event's node as `$node`, and any further arguments.
     macro_rules! event {
@@ -55,7 +54,6 @@ pub(crate) fn describe(phrases: Phrases, term_word: &str, event: &Event) -> Sent
             Note::Pause { .. } => event!("trace-event-pause"),
             // The application has logged a change of leader, which is described like any other change of state.
             Note::Announced => describe(phrases, term_word, &Event { what: EventKind::State, ..event.clone() }),
-            _ => unreachable!("the note has no sentence"),
         },
         // A message from a node to itself stands for its own vote or its own copy of the entries.
         EventKind::Send(ref message) | EventKind::Receive(ref message) if message.from == message.to => {

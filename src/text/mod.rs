@@ -9,7 +9,6 @@ mod catalogue;
 mod changed_rules;
 mod disks;
 mod failure;
-#[doc(hidden)]
 pub mod fluent;
 mod keys;
 mod languages;
@@ -26,7 +25,6 @@ pub use catalogue::{ChangeContext, Field};
 pub use failure::Failure;
 pub use fluent::{LANGUAGES, Language};
 pub(crate) use keys::key_name;
-#[doc(hidden)]
 pub use languages::current_language;
 pub(crate) use languages::select_language;
 pub use legend::{LegendSection, LegendSymbol};
@@ -34,6 +32,5 @@ pub use notice::Notice;
 pub use phrases::{IntoArgument, Phrases, STABLE};
 use sentence::selectable;
 pub use sentence::{GlossaryTerm, Part, Referent, Sentence, capital, holes};
-#[doc(hidden)]
 pub use stable::stable_section_title;
 pub use terminology::Terminology;

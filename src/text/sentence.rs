@@ -74,7 +74,6 @@ macro_rules! says {
 }
 
 /// Counts the `{}` placeholders in a template.
-#[doc(hidden)]
 #[must_use]
 pub const fn holes(template: &str) -> usize {
     let bytes = template.as_bytes();
@@ -90,7 +89,6 @@ pub const fn holes(template: &str) -> usize {
 
 impl Sentence {
     /// Fills in a template. Use [`says!`](crate::says), which counts the arguments.
-    #[doc(hidden)]
     #[must_use]
     pub fn of<const N: usize>(template: &'static str, arguments: [Self; N]) -> Self {
         let mut sentence = Self::default();

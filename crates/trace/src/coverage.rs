@@ -10,7 +10,6 @@ use serde::{Deserialize, Serialize};
 
 /// A group of rules that need the same information.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-#[non_exhaustive]
 pub enum Check {
     OneLeader,
     OneVote,
@@ -94,7 +93,6 @@ fn messages<'a>(events: impl IntoIterator<Item = &'a Event>, kind: Kind) -> impl
 
 /// Reports which checks a trace allowed, and which it did not.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Coverage {
     /// The checks for which the log lacks the information.
     pub impossible: Vec<Check>,

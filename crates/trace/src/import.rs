@@ -37,7 +37,6 @@ pub struct Trace {
 
 /// Why a cluster started a new history, in which terms may repeat. The most specific reason comes first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-#[non_exhaustive]
 pub enum Restart {
     /// etcd members were restored from a snapshot.
     Snapshot,
@@ -64,7 +63,6 @@ impl Restart {
 
 /// One history of one Raft group in one test run. Sections are checked independently.
 #[derive(Clone, Debug, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Section {
     /// The test header and the group; empty if the log has neither.
     pub title: String,
@@ -107,7 +105,6 @@ impl fmt::Display for Location<'_> {
 
 /// The result of reading a set of files.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Import {
     /// Each file's name, and the number of lines before it.
     pub(crate) files: Vec<(String, u32)>,

@@ -93,7 +93,6 @@ fn optional_members<S: Serializer>(set: &Option<ReplicaSet>, serializer: S) -> R
 /// A log message that explains an election or the state of a node. Below, "it" is the node that logged the message, and
 /// "this node" is the peer in the variant.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub enum Note<Node = ReplicaId> {
     /// The node's election timeout expired. `leader` is the leader that it followed, if the line names one. The inner
     /// value is `None` if that leader cannot be identified.

@@ -21,7 +21,6 @@ const TIMEOUT_MS_MAX: u32 = 600_000;
 /// The state that each trial starts from.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum Preset {
     /// Empty nodes elect a leader and commit a write.
     ColdStart,
@@ -119,7 +118,6 @@ impl Preset {
 /// How many nodes are needed to elect a leader and to commit an entry, instead of a majority.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-#[non_exhaustive]
 pub struct QuorumSizes {
     pub election: u8,
     pub commit: u8,
@@ -135,7 +133,6 @@ impl QuorumSizes {
 /// The time until one node's election timer expires, counted from the start of the measurement.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-#[non_exhaustive]
 pub struct NodeTimeout {
     /// Counted from 1.
     pub node: u8,
@@ -145,7 +142,6 @@ pub struct NodeTimeout {
 /// How one of the compared clusters differs from the base run.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default, deny_unknown_fields)]
-#[non_exhaustive]
 pub struct Setting {
     #[serde(skip_serializing_if = "Option::is_none")]
     pub protocol: Option<ProtocolName>,
@@ -176,7 +172,6 @@ pub struct Setting {
 /// An experiment as the user specifies it. [`Study::of`](super::Study::of) validates it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default, deny_unknown_fields)]
-#[non_exhaustive]
 pub struct Design {
     pub preset: Preset,
     /// The number of trials per setting.

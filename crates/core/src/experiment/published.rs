@@ -6,7 +6,6 @@ use serde::Serialize;
 /// A published time without a leader, in milliseconds.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(tag = "statistic", content = "ms", rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum PublishedResult {
     /// Elections consistently took longer.
     Over(u32),

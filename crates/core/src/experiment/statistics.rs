@@ -9,7 +9,6 @@ use serde::Serialize;
 
 /// A quantity that is measured in each trial.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Measure {
     /// The time without a leader.
     #[default]
@@ -75,7 +74,6 @@ pub fn ranked(trials: &[Trial], measure: Measure) -> Vec<(u32, Option<f64>)> {
 /// The distribution of a measured quantity. A percentile is `None` if it falls among the trials that reached the limit.
 /// The mean is `None` if any trial reached it.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize)]
-#[non_exhaustive]
 pub struct Distribution {
     pub trials: usize,
     pub mean: Option<f64>,
@@ -109,7 +107,6 @@ impl Distribution {
 
 /// A share of the trials, with its 95 % Wilson score interval.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize)]
-#[non_exhaustive]
 pub struct Share {
     pub count: usize,
     pub share: f64,
@@ -131,7 +128,6 @@ impl Share {
 
 /// A node, counted from 1, and the share of trials in which it was elected.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize)]
-#[non_exhaustive]
 pub struct Winner {
     pub node: u8,
     #[serde(flatten)]
@@ -140,7 +136,6 @@ pub struct Winner {
 
 /// The shares of the trials of one setting.
 #[derive(Clone, Debug, PartialEq, Serialize)]
-#[non_exhaustive]
 pub struct Summary {
     /// The trials that reached the limit of time or events.
     pub limited: Share,
@@ -157,7 +152,6 @@ pub struct Summary {
 /// How a trial ends.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(tag = "code", content = "node", rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum Ending {
     Limit,
     SplitVote,
@@ -166,7 +160,6 @@ pub enum Ending {
 
 /// Consecutive values of a [sweep](super::Sweep), and how most of their trials end, if any ending has a majority.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
-#[non_exhaustive]
 pub struct SweepInterval {
     pub from: u32,
     pub to: u32,

@@ -6,7 +6,6 @@ use serde::{Deserialize, Serialize};
 /// A value that an experiment can sweep.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum SweptParameter {
     /// The time until the election timer of [`Sweep::node`] expires.
     NodeTimeoutMs,
@@ -41,7 +40,6 @@ impl SweptParameter {
 /// Varies one value of a setting over a range.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-#[non_exhaustive]
 pub struct Sweep {
     pub field: SweptParameter,
     /// For [`SweptParameter::NodeTimeoutMs`], counted from 1.

@@ -21,7 +21,6 @@ const FIRST_VALUE: u64 = 1_001;
 
 /// The measurements of one trial. They cover the time from the fault, or from the first write, to the last commit.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Trial {
     /// Whether it reached the limit of time or events before it finished.
     pub is_limited: bool,

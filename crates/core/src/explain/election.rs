@@ -10,14 +10,12 @@ use crate::sim::{PPM, Sim, WorkKind};
 
 /// Whether one node can win an election, and with whose votes.
 #[derive(Clone, Copy, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Prospect {
     /// What keeps it from winning, or [`QuestionAnswer::Nothing`] if it can win.
     pub because: QuestionAnswer,
     /// The voters that it can count on.
     pub votes: ReplicaSet,
     /// The voters that vote for it only after they have timed out on a leader that is gone.
-    #[doc(hidden)]
     pub votes_after_timeout: ReplicaSet,
 }
 

@@ -9,20 +9,15 @@
 
 mod answer;
 mod ask;
-#[doc(hidden)]
 pub mod dead_end;
-#[doc(hidden)]
 pub mod durability;
 mod election;
 mod entry;
 mod moment;
-#[doc(hidden)]
 pub mod pause;
 mod protection;
 mod reason;
-#[doc(hidden)]
 pub mod slow_work;
-#[doc(hidden)]
 pub mod stall;
 mod trial;
 
@@ -30,15 +25,12 @@ pub use answer::QuestionAnswer;
 pub use ask::{Question, ask};
 pub(crate) use election::has_quorum;
 pub use election::{Prospect, prospect, reach};
-#[doc(hidden)]
 pub use election::{
     delivers, deposing_voters, has_active_leader, is_running, is_timer_cancelled, suppressing_leader, unaware_voters,
     wiped_voters,
 };
-#[doc(hidden)]
 pub use entry::{acknowledged, commits_older_by_count, committed_entry, is_same_entry, stored_log};
 pub use entry::{commit_status, copies, entry_at, entry_on, holders, is_superseded};
-#[doc(hidden)]
 pub use moment::majority_headline;
 pub use moment::{Change, Headline, Write, change, headline};
 pub use protection::protected_property;
@@ -202,7 +194,6 @@ pub fn explain(trace: &[TraceEvent], is_open: bool) -> Explanation {
 }
 
 /// Whether the user fired a node's timer in this step, directly or by running the timer's task.
-#[doc(hidden)]
 pub fn is_forced_timeout(trace: &[TraceEvent]) -> bool {
     let runs_timer =
         || trace.iter().any(|event| matches!(event.kind, TraceEventKind::Task { kind: TaskKind::Timer(_), .. }));

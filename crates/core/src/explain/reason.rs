@@ -78,7 +78,6 @@ pub enum Reason {
 
 impl Reason {
     /// The reason for a node that `voters_ahead` reject, because their logs are more up-to-date.
-    #[doc(hidden)]
     pub fn log_behind(sim: &Sim, id: ReplicaId, voters_ahead: ReplicaSet) -> Self {
         let log_end = |id| sim.log(id).map_or((0, 0), |log| log.last());
         Self::LogBehind {

@@ -16,7 +16,6 @@ pub enum SearchFinding {
 
 /// A run that ends right after the event that violates a property or meets a condition.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct FoundRun {
     /// The violated property or the condition that the run demonstrates.
     pub finding: SearchFinding,

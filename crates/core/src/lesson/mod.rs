@@ -11,27 +11,17 @@
 //!
 //! `crates/course/` generates the lessons from scripts and checks their claims, and [`mod@file`] reads the result.
 
-#[doc(hidden)]
 pub mod beat;
-#[doc(hidden)]
 pub mod challenge;
 mod content;
 mod course;
-#[doc(hidden)]
 pub mod file;
-#[doc(hidden)]
 pub mod goal;
-#[doc(hidden)]
 pub mod journey;
-#[doc(hidden)]
 pub mod majorities;
-#[doc(hidden)]
 pub mod movement;
-#[doc(hidden)]
 pub mod path;
-#[doc(hidden)]
 pub mod story;
-#[doc(hidden)]
 pub mod walkthrough;
 mod wording;
 
@@ -39,7 +29,6 @@ use crate::scenario::Run;
 use crate::session::Session;
 pub use content::{Chapter, Exercise, Lesson, LessonStart, Question, Timing, Variant};
 pub use course::{Course, Stage, StudentResponse};
-#[doc(hidden)]
 pub use course::{Ordering, Origin, StoryPlace};
 pub use wording::{Answer, ChallengeWording, ChapterWording, FollowUp, Notes, OutlineLine, Successor};
 

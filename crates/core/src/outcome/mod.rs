@@ -8,9 +8,7 @@
 //! what blocks it at present.
 
 mod ballots;
-#[doc(hidden)]
 pub mod candidate_status;
-#[doc(hidden)]
 pub mod contest;
 mod no_winner;
 mod obstacle;

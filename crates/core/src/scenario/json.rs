@@ -29,7 +29,6 @@ impl Run {
     }
 
     /// Like [`from_json`](Self::from_json). Errors that belong to no field have the path `root_path`.
-    #[doc(hidden)]
     pub fn read(root_path: &str, text: &str) -> Result<Self, InputError> {
         let text = text.trim_start_matches('\u{feff}');
         let scenario = read_json(root_path, text).or_else(|error| {
@@ -109,25 +108,21 @@ fn unknown_variant_key<'a>(text: &str, message: &'a str, error: &serde_json::Err
 }
 
 /// Converts a deserialised scenario to a run, and validates it.
-#[doc(hidden)]
 pub fn run_from_wire(scenario: v1::Scenario) -> Result<Run, InputError> {
     let run = v1::run_in(scenario)?;
     run.validate()?;
     Ok(run)
 }
 
-#[doc(hidden)]
 pub fn run_to_wire(run: &Run) -> v1::Scenario {
     v1::run_out(run)
 }
 
 /// Reads an action. Whether its nodes exist is checked when it is performed.
-#[doc(hidden)]
 pub fn command_from_wire(command: &v1::Command) -> Result<Command, InputError> {
     v1::command_in("command", command)
 }
 
-#[doc(hidden)]
 pub fn command_to_wire(action: Command) -> v1::Command {
     v1::command_out(action)
 }

@@ -142,7 +142,6 @@ pub(super) fn unwrap_payload(fragment: &str) -> Result<Option<Vec<u8>>, LinkErro
 }
 
 /// Decodes the percent-encoded `.`, `-` and `_`. Some redirect services escape everything except letters and digits.
-#[doc(hidden)]
 pub fn unescape(text: &str) -> String {
     let escapes = [("%2E", "."), ("%2e", "."), ("%2D", "-"), ("%2d", "-"), ("%5F", "_"), ("%5f", "_")];
     escapes.into_iter().fold(text.to_owned(), |text, (escaped, character)| text.replace(escaped, character))

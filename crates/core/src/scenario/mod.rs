@@ -9,7 +9,6 @@
 pub(crate) mod document;
 mod json;
 pub mod link;
-#[doc(hidden)]
 pub mod number;
 mod plain;
 mod run;
@@ -17,12 +16,10 @@ pub mod v1;
 mod validate;
 
 pub use json::read_json;
-#[doc(hidden)]
 pub use json::{command_from_wire, command_to_wire, run_from_wire, run_to_wire};
 pub use plain::{plain, plain_names};
 pub(crate) use run::is_extension;
 pub use run::{Chapter, Run, Start};
-#[doc(hidden)]
 pub use validate::validate_command;
 pub(crate) use validate::{AT_US_MAX, COMMANDS_MAX};
 pub use validate::{Code, InputError, POSITION_MAX};

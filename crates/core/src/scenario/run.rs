@@ -42,7 +42,6 @@ pub struct Chapter {
 /// One execution of a simulated cluster, as data: the settings, the seed and the actions that determine all its events,
 /// and the moment at which it opens.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Run {
     /// The title, which may be empty.
     pub title: String,
@@ -116,7 +115,6 @@ impl Run {
 
     /// Prepares the run as the basis of a new run on the page or in a lesson. Pipelining stays enabled only if it was
     /// chosen explicitly: the older revisions enabled it by default.
-    #[doc(hidden)]
     #[must_use]
     pub fn into_new_run(mut self) -> Self {
         if let ProtocolSettings::Classic(settings) = &mut self.protocol
@@ -153,7 +151,6 @@ impl Run {
     /// Selects the rules for a file that names no revision. They are usually left `Unspecified`, so that the replay can
     /// find the revision that fits. A KRaft run with nothing to reproduce gets `V4`, and a Raft run with disabled rules
     /// gets `Original`. These choices must stay when revisions are added, or existing files would change their meaning.
-    #[doc(hidden)]
     pub fn with_unspecified_behaviour(self) -> Self {
         let kraft_revision = if self.is_recorded() { Behaviour::Unspecified } else { Behaviour::V4 };
         let raft_revision =
@@ -195,7 +192,6 @@ impl Run {
         self
     }
 
-    #[doc(hidden)]
     #[must_use]
     pub fn has_local_reads(&self) -> bool {
         matches!(&self.protocol, ProtocolSettings::Classic(settings) if settings.reads == Reads::Local)
@@ -274,7 +270,6 @@ impl Run {
 
     /// Changes the number of nodes. Names and initial states are removed, because a smaller cluster may lack their
     /// nodes.
-    #[doc(hidden)]
     #[must_use]
     pub fn resized(self, replicas: u8) -> Self {
         Self { replicas, names: Vec::new(), starts: Vec::new(), ..self }

@@ -97,7 +97,6 @@ impl Session {
 
     /// Runs a validated command at the playhead and discards the history after it. It does not copy the history, so its
     /// cost does not grow with the number of commands.
-    #[doc(hidden)]
     pub fn act_without_undo(&mut self, command: Command) -> Result<(), ActError> {
         self.check_capacity("command")?;
         // The user may have stopped within a step, after this many of its executor tasks.
@@ -111,7 +110,6 @@ impl Session {
     }
 
     /// A copy of the current branch that ends at this moment.
-    #[doc(hidden)]
     pub fn detached(&self) -> Self {
         let mut copy = self.clone();
         copy.forget_others();
@@ -135,7 +133,6 @@ impl Session {
 
     /// Adds a [detached](Self::detached) copy that has since been played further as a new branch. The session switches
     /// to that branch, but stays at this moment, so that the user can watch the continuation.
-    #[doc(hidden)]
     pub fn graft(&mut self, continuation: Self, name: String) -> Result<(), ActError> {
         if self.other_branches.len() + 1 >= BRANCHES_MAX {
             return Err(ActError::TooManyBranches);
@@ -168,7 +165,6 @@ impl Session {
     }
 
     /// Applies `change` to a copy of the session, and keeps the copy only if it succeeds.
-    #[doc(hidden)]
     pub fn transaction<T, E>(&mut self, change: impl FnOnce(&mut Self) -> Result<T, E>) -> Result<T, E> {
         let mut copy = self.clone();
         copy.replay_open_step();
@@ -193,7 +189,6 @@ impl Session {
     }
 
     /// Returns to the [marked place](Self::mark_place), if that is the last edit, and forgets the steps since then.
-    #[doc(hidden)]
     pub fn return_to_marked_place(&mut self) {
         if let Some(undo_state) = self.undo_stack.pop_if(|undo_state| matches!(undo_state.edit, Edit::Other)) {
             self.restore(undo_state);
@@ -268,7 +263,6 @@ impl Session {
     }
 
     /// The position at which that edit was made.
-    #[doc(hidden)]
     #[must_use]
     pub fn undo_position(&self) -> Option<u64> {
         self.undo_stack.last().map(|undo_state| undo_state.branch.history.now().steps())
@@ -346,7 +340,6 @@ impl Session {
     }
 
     /// The id of each other branch, and the time at which its recorded history ends.
-    #[doc(hidden)]
     pub fn branch_ends_us(&self) -> impl Iterator<Item = (u32, u64)> {
         self.other_branches.iter().map(|branch| (branch.header.id, branch.history.end_us().max(branch.playhead_us)))
     }

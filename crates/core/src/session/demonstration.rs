@@ -177,13 +177,11 @@ impl Campaign {
 
 impl Session {
     /// A continuation in which `node` leads and every voter has its log, or `is_goal_reached` holds before that.
-    #[doc(hidden)]
     pub fn takeover(&self, node: ReplicaId, is_goal_reached: impl Fn(&Sim) -> bool) -> Option<Self> {
         self.continue_with_leader(node, |campaign| campaign.replicate(&is_goal_reached))
     }
 
     /// A continuation in which `node` leads and commits all entries of its log.
-    #[doc(hidden)]
     #[must_use]
     pub fn commit_log_of(&self, node: ReplicaId) -> Option<Self> {
         let end_offset = stored_log(self.sim(), node)?.end_offset();
@@ -215,13 +213,11 @@ impl Session {
     }
 
     /// Whether no voter holds an entry any more.
-    #[doc(hidden)]
     pub fn is_overwritten(sim: &Sim, offset: u64, entry: Entry) -> bool {
         holders(sim, offset, entry).intersection(sim.voters().all()).is_empty()
     }
 
     /// This run, continued to the end of a demonstration. `None` if the strategy does not produce the predicted result.
-    #[doc(hidden)]
     #[must_use]
     pub fn demonstrate(&self, demonstration: Demonstration) -> Option<Self> {
         match demonstration {

@@ -111,7 +111,6 @@ impl Session {
     }
 
     /// The heartbeats that are lost in the step that ends at a position, if their fault has stopped none before.
-    #[doc(hidden)]
     #[must_use]
     pub fn first_lost_heartbeat(&self, position: u64) -> Option<LostHeartbeat> {
         let is_first = |loss: &Loss| {

@@ -66,7 +66,6 @@ impl Session {
 
     /// The milestones of the steps that end at these positions, in order. An [open](Self::is_open) step has those of the
     /// tasks that have run. The cost grows with the number of steps.
-    #[doc(hidden)]
     #[must_use]
     pub fn milestones(&self, positions: RangeInclusive<u64>) -> Vec<Reached> {
         let (first, last) = ((*positions.start()).max(1), *positions.end());
@@ -84,7 +83,6 @@ impl Session {
     }
 
     /// The milestones of the step that ends at a position.
-    #[doc(hidden)]
     #[must_use]
     pub fn milestones_at(&self, position: u64) -> Vec<Milestone> {
         self.milestones(position..=position).into_iter().map(|reached| reached.milestone).collect()

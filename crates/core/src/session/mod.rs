@@ -45,14 +45,11 @@ mod until;
 
 pub use branch::{ActError, BRANCHES_MAX, BranchView, Edit, Fork};
 pub use condition::Condition;
-#[doc(hidden)]
 pub use demonstration::Demonstration;
 pub(crate) use driver::{Budget, Driver};
 pub(crate) use dry_run::{DryRun, just_elected};
-#[doc(hidden)]
 pub use lost_heartbeat::{HeartbeatObstacle, LostHeartbeat};
 pub use opening::{Difference, Opening};
-#[doc(hidden)]
 pub use saved::SavedBranch;
 pub(crate) use twins::{Twin, TwinKey};
 pub use until::{Jump, Search};
@@ -298,7 +295,6 @@ impl Session {
     }
 
     /// The trace of the step that ends at a position, if it is retained.
-    #[doc(hidden)]
     pub fn trace_at(&self, step: u64) -> Option<&[TraceEvent]> {
         self.trace_so_far(step).or_else(|| self.recent_traces.get(step))
     }
@@ -366,14 +362,12 @@ impl Session {
     }
 
     /// The marks up to the current position.
-    #[doc(hidden)]
     #[must_use]
     pub fn past_marks(&self) -> &[Mark] {
         &self.marks()[..self.marks().partition_point(|mark| mark.step <= self.position())]
     }
 
     /// The actions up to the current position.
-    #[doc(hidden)]
     #[must_use]
     pub fn past_actions(&self) -> &[Placed] {
         &self.actions()[..self.actions().partition_point(|action| action.step < self.position())]

@@ -6,7 +6,6 @@ use crate::scenario::Run;
 
 impl Session {
     /// A copy of this session at the moment of `other`, if the steps played so far in the current branch include it.
-    #[doc(hidden)]
     pub fn at_moment_of(&self, other: &Self) -> Option<Self> {
         // The run without its title, actions and position, which leaves the settings and the seed.
         let settings_of = |session: &Self| Run { title: String::new(), ..session.base.at_start(session.base.seed) };
@@ -22,7 +21,6 @@ impl Session {
     }
 
     /// Like [`at_moment_of`](Self::at_moment_of), but searches all branches, starting with the current one.
-    #[doc(hidden)]
     pub fn find_moment(&self, other: &Self) -> Option<Self> {
         self.at_moment_of(other).or_else(|| {
             self.other_branches.iter().find_map(|branch| {

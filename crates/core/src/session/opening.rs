@@ -68,7 +68,6 @@ impl Opening {
     }
 
     /// Also replays the history that had been played beyond the run's moment, up to the position `length`.
-    #[doc(hidden)]
     pub fn extended_to(self, length: u64) -> Self {
         Self { last_position: self.last_position.max(length), ..self }
     }

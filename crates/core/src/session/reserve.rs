@@ -15,7 +15,6 @@ const RESERVED_MAX: u8 = 24;
 
 impl Session {
     /// Starts one more node, which is not a voter, as an edit that can be undone.
-    #[doc(hidden)]
     pub fn start_new_node(&mut self) -> Result<ReplicaId, ActError> {
         if self.sim().next_reserve().is_none() {
             *self = self.with_more_reserve()?;

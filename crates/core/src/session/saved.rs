@@ -12,9 +12,7 @@ use std::rc::Rc;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SavedBranch {
     pub id: u32,
-    #[doc(hidden)]
     pub name: String,
-    #[doc(hidden)]
     pub fork: Option<Fork>,
     /// The furthest position reached, which may be after the run's position.
     pub length: u64,
@@ -29,7 +27,6 @@ impl From<Run> for SavedBranch {
 
 impl Session {
     /// All branches, the current one first.
-    #[doc(hidden)]
     pub fn save_branches(&self) -> Vec<SavedBranch> {
         let save = |header: &BranchHeader, history: &History, playhead_us| SavedBranch {
             id: header.id,
@@ -44,7 +41,6 @@ impl Session {
     }
 
     /// Gives a session that was replayed from `saved_branch.run` the id, name and origin of that branch.
-    #[doc(hidden)]
     pub fn into_branch(mut self, saved_branch: &SavedBranch) -> Self {
         self.branch_header =
             BranchHeader { id: saved_branch.id, name: saved_branch.name.clone(), fork: saved_branch.fork };
@@ -53,7 +49,6 @@ impl Session {
     }
 
     /// Adds the current branch of `other`, which has the same settings and an unused id.
-    #[doc(hidden)]
     pub fn add_branch(&mut self, other: Self) {
         let Self { branch_header: header, history, playhead_us, next_branch_id, .. } = other;
         self.next_branch_id = self.next_branch_id.max(next_branch_id);

@@ -40,7 +40,6 @@ impl Family {
     pub const ALL: [Self; 2] = [Self::Classic, Self::KRaft];
 
     /// The protocol's rules, grouped by topic. Replicas refer to them when they record their checks for display.
-    #[doc(hidden)]
     #[must_use]
     pub fn rulebook(self) -> super::checks::Rulebook {
         match self {
@@ -272,7 +271,6 @@ impl ProtocolSettings {
     }
 
     /// The timeouts and intervals that determine whether leadership is stable.
-    #[doc(hidden)]
     #[must_use]
     pub fn timing(&self) -> Timing {
         match self {
@@ -348,14 +346,12 @@ impl AnyReplica {
     }
 
     /// The target of a leader's leadership transfer, while one is in progress.
-    #[doc(hidden)]
     #[must_use]
     pub fn transfer_target(&self) -> Option<ReplicaId> {
         self.classic()?.transfer_target()
     }
 
     /// The nodes that a leader has agreed to make voters, but has not put into a configuration yet.
-    #[doc(hidden)]
     #[must_use]
     pub fn joining_nodes(&self) -> ReplicaSet {
         match self {
@@ -365,7 +361,6 @@ impl AnyReplica {
     }
 
     /// The replicas whose Fetch requests are waiting at this one. Raft has none.
-    #[doc(hidden)]
     #[must_use]
     pub fn waiting_fetchers(&self) -> ReplicaSet {
         self.kraft().map(KRaftReplica::waiting_fetchers).unwrap_or_default()
@@ -447,9 +442,7 @@ macro_rules! with_protocol_context {
 }
 
 /// The timing settings that determine whether leadership is stable, in terms that apply to both protocols.
-#[doc(hidden)]
 #[derive(Clone, Copy, Debug)]
-#[non_exhaustive]
 pub struct Timing {
     /// The shortest of the election timeout and, in KRaft, the request and fetch timeouts.
     pub shortest_timeout_ms: u32,

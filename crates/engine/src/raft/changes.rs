@@ -71,7 +71,6 @@ impl ProtocolSettings {
 
     /// The default settings of the paper's Raft, but with the timeouts of `self` and at most `batch` entries per
     /// AppendEntries. The result has no PreVote, CheckQuorum, no-op entry or deviation. Returns `None` for KRaft.
-    #[doc(hidden)]
     #[must_use]
     pub fn plain_raft(&self, batch: u8) -> Option<Self> {
         let &Self::Classic(ClassicSettings { election_min_ms, election_max_ms, heartbeat_ms, .. }) = self else {
@@ -99,7 +98,6 @@ impl ProtocolSettings {
 
     /// Returns `voters` with its quorum size set to the number of voters that must store an entry to commit it. That
     /// number is a majority unless the settings have separate quorum sizes.
-    #[doc(hidden)]
     #[must_use]
     #[inline]
     pub const fn committers(&self, voters: Voters) -> Voters {
@@ -111,7 +109,6 @@ impl ProtocolSettings {
 
     /// The rule to display instead of `standard`, if a variant or separate quorum sizes modify that rule. `None` if
     /// these settings leave `standard` unmodified.
-    #[doc(hidden)]
     #[must_use]
     pub fn changed_rule(&self, standard: &'static ProtocolRule) -> Option<&'static ProtocolRule> {
         let options = self.options()?;
@@ -121,7 +118,6 @@ impl ProtocolSettings {
 
     /// Whether committed entries stay safe under these deviations, in a cluster of `replicas` nodes. In KRaft, every
     /// disabled rule counts as unsafe.
-    #[doc(hidden)]
     #[must_use]
     pub fn protects_log(&self, replicas: u8) -> bool {
         let Some(options) = self.options() else { return self.switched_off().is_empty() };
@@ -131,7 +127,6 @@ impl ProtocolSettings {
     }
 
     /// Whether a variant changes how a voter decides that a candidate's log is up-to-date (§5.4.1).
-    #[doc(hidden)]
     #[must_use]
     pub fn changes_log_comparison(&self) -> bool {
         self.variants().any(|variant| variant.standard_rule().switch == Some("compare_logs"))

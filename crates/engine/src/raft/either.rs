@@ -109,7 +109,6 @@ impl AnyMessage {
 
 /// A node's response to a vote or pre-vote request, in the terms that both protocols share.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Ballot {
     Granted,
     /// The candidate's log is less up-to-date.
@@ -125,7 +124,6 @@ pub enum Ballot {
 
 impl AnyNote {
     /// For a note about a cast or counted vote: the other node, and whether the vote was granted.
-    #[doc(hidden)]
     #[must_use]
     pub const fn vote(&self) -> Option<(ReplicaId, bool)> {
         use classic::note::Note as Raft;
@@ -162,7 +160,6 @@ impl AnyNote {
     }
 
     /// The response to a client that the note records, if any.
-    #[doc(hidden)]
     #[must_use]
     pub const fn answer(&self) -> Option<super::ClientResponse> {
         match *self {
@@ -173,7 +170,6 @@ impl AnyNote {
 
     /// Whether the note records that entries were appended to the log. In the paper's Raft, this is false when a leader
     /// appends a configuration entry or a follower appends after a truncation, because those have notes of their own.
-    #[doc(hidden)]
     #[must_use]
     pub const fn is_append(&self) -> bool {
         use classic::note::Note as Raft;
@@ -226,7 +222,6 @@ impl AnyNote {
     }
 
     /// The reason for the role change that the note records, if any.
-    #[doc(hidden)]
     #[must_use]
     pub const fn role_cause(&self) -> Option<RoleCause> {
         use classic::note::{Cause as Raft, Note as RaftNote};
@@ -257,7 +252,6 @@ impl AnyNote {
     }
 
     /// The node to which the note records that a chunk of a snapshot was sent, if any.
-    #[doc(hidden)]
     #[must_use]
     pub const fn snapshot_receiver(&self) -> Option<ReplicaId> {
         match *self {

@@ -32,7 +32,6 @@
 
 mod any;
 mod changes;
-#[doc(hidden)]
 pub mod checks;
 pub mod classic;
 mod client;
@@ -59,7 +58,6 @@ mod timers;
 mod voters;
 mod writes;
 
-#[doc(hidden)]
 pub use any::Timing;
 pub use any::{AnyDisk, AnyReplica, Family, ProtocolSettings};
 pub use changes::QUORUM;
@@ -82,9 +80,7 @@ pub use projection::{
     Fields, LogEnd, MessageSummary, NoteCategory, NoteSummary, PeerView, RoleChange, RoleKind, Status,
     TRAFFIC_CATEGORIES, Traffic, Value, Verdict, Votes,
 };
-#[doc(hidden)]
 pub use projection::{ReadWait, RoleCause};
-#[doc(hidden)]
 pub use refusal::RefusedRequest;
 pub use replica::{DiskContents, Replica};
 pub use request::{

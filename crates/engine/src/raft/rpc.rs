@@ -4,7 +4,6 @@ use super::classic::message::MessageKind as Raft;
 use super::either::{AnyKind, Either};
 use super::kraft::message::{ChangeKind, MessageKind as Kafka};
 
-#[doc(hidden)]
 impl AnyKind {
     /// The RPC to which a request or response belongs; `None` for a client message.
     #[must_use]

@@ -81,7 +81,6 @@ impl AnyDisk {
 }
 
 impl AnyNote {
-    #[doc(hidden)]
     #[must_use]
     pub const fn installs_snapshot(&self) -> bool {
         matches!(

@@ -60,13 +60,11 @@ pub use clients::{
     NetworkMessage, Outcome, Reply, ReplyStatus, RequestMessage, Tally, WAITING_MAX, Writes, client_id, client_number,
 };
 pub use cluster::{Digests, NextEvent, Sim};
-#[doc(hidden)]
 pub use cluster::{HandledInput, NodeState, SubmittedRead};
 pub use command::{Command, CommandError, EventName, FlightName, Groups, Placed, Plan};
 pub use disk_note::DiskNote;
 pub use fate::{RequestResult, fate};
 pub use history::History;
-#[doc(hidden)]
 pub use inputs::{Input, InputSource, inputs_of};
 pub use invariants::{Property, Violation};
 pub use network::{DeliveryKey, Flight, SendOutcome};

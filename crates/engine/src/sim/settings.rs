@@ -63,7 +63,6 @@ impl Extensions {
 
 /// How a node's disk behaves.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct DiskSettings {
     /// The time between periodic syncs (fsync), in microseconds. With 0, every write is synced before it is
     /// acknowledged, as Raft assumes. Otherwise the disk is synced whenever the global time is a multiple of the
@@ -74,7 +73,6 @@ pub struct DiskSettings {
 
 /// How long a node's slow operations take, in microseconds. By default they take no time.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Durations {
     /// Syncing the term, the vote and the log to disk (fsync). A node with a
     /// [sync interval](DiskSettings::sync_interval_us) does not wait for its syncs.
@@ -95,7 +93,6 @@ impl Durations {
 
 /// Whether a node keeps working while its disk syncs.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum SyncMode {
     /// The node handles no message or timer until the sync ends, as in Kafka.
     #[default]

@@ -18,7 +18,6 @@ pub const QUEUE_MAX: u32 = 1_000;
 /// An operation of a node that can [take time](super::Durations).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum WorkKind {
     /// Making earlier writes durable (fsync).
     Sync,
@@ -44,7 +43,6 @@ impl DiskSettings {
 
 /// A sync, apply or snapshot in progress. Times are global microseconds.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Work {
     pub kind: WorkKind,
     /// The number of the task that caused the work. The event in which the work ends is named
@@ -61,7 +59,6 @@ pub struct Work {
 
 /// A task in a node's queue that has not run yet.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct WaitingTask {
     pub number: u64,
     pub kind: TaskKind,
@@ -71,7 +68,6 @@ pub struct WaitingTask {
 
 /// The state of a node's disk and executor.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct NodeWork {
     pub disk: DiskSettings,
     /// The end of a disk stall, in global microseconds.
@@ -102,7 +98,6 @@ pub struct NodeWork {
 /// How a disk lost data that Raft assumes to be persistent.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum LossCause {
     /// The node restarted with an empty disk.
     Wiped,
@@ -116,7 +111,6 @@ pub enum LossCause {
 
 /// A loss of persistent data, which violates Raft's assumptions.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct DiskLoss {
     pub replica: ReplicaId,
     pub cause: LossCause,

@@ -104,7 +104,6 @@ fn lesson_file(content: &Content, name: &str, runs: &Value, text: &Value) -> Les
 
 impl Site {
     /// Adds a file for each lesson and language, and writes their index into `opening.js`.
-    #[doc(hidden)]
     pub fn add_linked_lessons(&mut self, root: &Path) -> Result<()> {
         let all_runs: Vec<Value> = read_json(root, "lessons/all.json")?;
         let mut files = BTreeMap::new();

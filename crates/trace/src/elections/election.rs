@@ -6,7 +6,6 @@ use raftwerk_engine::raft::{ReplicaId, ReplicaSet};
 
 /// Why an election was needed, as far as the log shows it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Cause {
     Unknown,
     /// The cluster started.
@@ -50,7 +49,6 @@ impl Cause {
 
 /// The time between two events, given as indexes into the trace's events.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Interval {
     pub from: usize,
     pub to: usize,
@@ -67,7 +65,6 @@ impl Interval {
 /// *outage*, the time without a leader before this election, began. The row therefore has a lower and an upper bound
 /// for it, and two weaker measures. Each is `None` if the log does not establish it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Election {
     /// `None` in a last row for a log that ends without a leader.
     pub leader: Option<ReplicaId>,

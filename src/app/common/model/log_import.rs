@@ -8,7 +8,6 @@ use std::io::Read;
 /// A request from the page to the worker that holds the log files.
 #[derive(Clone, Copy, Debug, Serialize)]
 #[serde(tag = "action", rename_all = "kebab-case")]
-#[non_exhaustive]
 pub enum LogRequest<'a> {
     Read {
         text: &'a str,

@@ -21,7 +21,6 @@ use std::cell::OnceCell;
 
 /// Whether a node can be elected now.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Candidacy {
     pub id: ReplicaId,
     /// Whether the node is the current leader or can win an election.

@@ -93,7 +93,6 @@ pub(crate) fn action_sentence(session: &Session, action: &Command) -> Sentence {
 }
 
 /// Says what happened in a step, input by input. `is_unfinished` means that only some of the step's tasks have run.
-#[doc(hidden)]
 pub fn describe(session: &Session, trace: &[TraceEvent], is_unfinished: bool) -> Sentence {
     let inputs = told_inputs(trace);
     let numbered_inputs = (1..).zip(&inputs);
@@ -114,7 +113,6 @@ pub(crate) fn in_order(session: &Session, sentences: impl Iterator<Item = Senten
 }
 
 /// Says what happened because of one input: any action, its effects, and notes on disk work.
-#[doc(hidden)]
 pub fn describe_input(session: &Session, trace: &[TraceEvent], is_unfinished: bool) -> Sentence {
     let explanation = explain(trace, is_unfinished);
     if let Trigger::Command(command) = explanation.trigger
@@ -141,7 +139,6 @@ pub fn describe_input(session: &Session, trace: &[TraceEvent], is_unfinished: bo
 
 /// The phrases for the input with this trace, which depend on whether the user forced a timeout. A busy node handles
 /// such a timeout in a later step than the command, so the trace of that command counts too.
-#[doc(hidden)]
 #[must_use]
 pub fn step_phrases(session: &Session, trace: &[TraceEvent]) -> Phrases {
     phrases(session).in_step(trace).in_step(forced_timeout_trace(session, trace).unwrap_or_default())
@@ -175,7 +172,6 @@ pub fn violation(session: &Session, violation: &Violation) -> Sentence {
 
 /// The standard rule that a step followed, preferably in handling its trigger. `None` in a run with rule variants or
 /// custom quorum sizes, where the step may have followed a different rule.
-#[doc(hidden)]
 pub fn rule(session: &Session, trace: &[TraceEvent]) -> Option<&'static str> {
     let protocol = &session.base().protocol;
     let is_standard = protocol.variants().next().is_none() && protocol.quorum().is_none();
@@ -185,7 +181,6 @@ pub fn rule(session: &Session, trace: &[TraceEvent]) -> Option<&'static str> {
 }
 
 /// The builder of sentences in the selected language, with the terms of the run's protocol.
-#[doc(hidden)]
 pub fn phrases(session: &Session) -> Phrases {
     language().for_run(session.sim())
 }
@@ -238,7 +233,6 @@ pub fn answer(session: &Session, question: Question) -> Sentence {
 }
 
 /// Explains why a node is in its current state.
-#[doc(hidden)]
 #[must_use]
 pub fn node_reason(session: &Session, id: ReplicaId) -> Sentence {
     answerer(session).node_reason(id)

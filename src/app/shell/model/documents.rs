@@ -163,14 +163,12 @@ impl Page {
     }
 
     /// Whether closing the tab would lose edits, because the storage rejected them.
-    #[doc(hidden)]
     #[must_use]
     pub fn has_unsaved_draft(&self) -> bool {
         self.author.is_unsaved || self.state_editor.draft.as_ref().is_some_and(Draft::is_unsaved)
     }
 
     /// The walkthrough on screen: the one being played, or the draft if *Share* was opened from its editor.
-    #[doc(hidden)]
     #[must_use]
     pub fn shared_walkthrough(&self) -> Option<&Walkthrough> {
         match self.documents.editor {
@@ -186,7 +184,6 @@ impl Page {
     }
 
     /// The state table, if *Share* was opened from its editor.
-    #[doc(hidden)]
     #[must_use]
     pub fn shared_table(&self) -> Option<&Table> {
         let draft = self.state_editor.draft.as_ref()?;

@@ -12,7 +12,6 @@ use crate::lesson::walkthrough::Walkthrough;
 
 impl Page {
     /// The walkthrough that is being played.
-    #[doc(hidden)]
     #[must_use]
     pub fn walkthrough(&self) -> Option<&Walkthrough> {
         self.context().walkthrough()

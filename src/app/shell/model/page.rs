@@ -47,13 +47,10 @@ pub struct Page {
     /// The open panel, the selection and the view.
     pub view_state: ViewState,
     /// The panes of the protocol view, which shows a run in full detail.
-    #[doc(hidden)]
     pub protocol_view: ProtocolView,
     /// What the state editor shows, while it is open.
-    #[doc(hidden)]
     pub editor: Option<Editor>,
     /// The walkthrough editor.
-    #[doc(hidden)]
     pub author: Author,
     /// The display preferences.
     pub preferences: Preferences,

@@ -8,25 +8,21 @@ use crate::session::Session;
 
 impl Course {
     /// The attempt, if the current step is a challenge.
-    #[doc(hidden)]
     pub fn attempt(&self) -> Option<&Attempt> {
         if let Prompt::Challenge(attempt) = &self.current_step().prompt { Some(attempt) } else { None }
     }
 
     /// The attempt, if the current step is the challenge that ends a lesson. Only that one is graded.
-    #[doc(hidden)]
     pub fn graded_attempt(&self) -> Option<&Attempt> {
         self.attempt().filter(|_| !self.is_at_follow_up && self.story().is_none())
     }
 
-    #[doc(hidden)]
     pub fn attempt_mut(&mut self) -> Option<&mut Attempt> {
         if let Prompt::Challenge(attempt) = &mut self.current_step_mut().prompt { Some(attempt) } else { None }
     }
 
     /// Sets up the lesson's challenge for a student, with the help that they have had so far. With `ignores_cases`,
     /// they get the original task, not one of its [variations](crate::lesson::challenge::Challenge::cases).
-    #[doc(hidden)]
     pub fn assign_challenge(&mut self, ignores_cases: bool, help: Help) {
         if let Some(step) = self.steps.last_mut()
             && let Prompt::Challenge(attempt) = &mut step.prompt
@@ -39,7 +35,6 @@ impl Course {
 
     /// Updates the attempt before its run is opened. If the student has asked for the solution, that is recorded. If
     /// they are about to try, the variations whose solutions they have seen are skipped.
-    #[doc(hidden)]
     pub fn prepare_challenge(&mut self) {
         match (self.stage, self.attempt_mut()) {
             // The task is on display, and the student has not responded yet.
@@ -53,7 +48,6 @@ impl Course {
     }
 
     /// Continues with the variation of the task and the protocol configuration that a stored run uses.
-    #[doc(hidden)]
     pub fn adopt_attempt(&mut self, session: &Session) {
         if let Some(attempt) = self.attempt_mut() {
             attempt.restore_from(session);
@@ -62,24 +56,20 @@ impl Course {
     }
 
     /// The help that the student has had with the lesson's challenge.
-    #[doc(hidden)]
     pub fn help(&self) -> Option<&Help> {
         if let Prompt::Challenge(attempt) = &self.steps.last()?.prompt { Some(&attempt.help_received) } else { None }
     }
 
-    #[doc(hidden)]
     pub fn precedes_challenge(&self) -> bool {
         !self.precedes_follow_up() && self.steps_ahead().next().is_some_and(|index| self.steps[index].is_challenge())
     }
 
     /// Whether the current step is finished, and only challenges follow it.
-    #[doc(hidden)]
     pub fn has_only_challenges_left(&self) -> bool {
         self.is_step_finished() && self.steps_ahead().all(|index| self.steps[index].is_challenge())
     }
 
     /// Evaluates the open challenge. Returns true if the attempt has just ended.
-    #[doc(hidden)]
     pub fn evaluate_challenge(&mut self, session: &Session, is_paused: bool) -> bool {
         let is_open = self.is_open();
         let outcome =

@@ -48,30 +48,25 @@ impl Step {
 }
 
 impl Course {
-    #[doc(hidden)]
     pub const fn is_at_follow_up(&self) -> bool {
         self.is_at_follow_up
     }
 
     /// The beat whose marks go with the follow-up question on display.
-    #[doc(hidden)]
     pub fn follow_up_beat(&self) -> Option<&Beat> {
         if self.is_at_follow_up { self.current_step().beats.follow_up.as_ref() } else { None }
     }
 
     /// Whether a follow-up comes next. In the story, follow-ups are optional, so the result is false.
-    #[doc(hidden)]
     pub fn precedes_follow_up(&self) -> bool {
         self.current_step().follow_up.as_ref().is_some_and(|step| step.story.is_none()) && !self.skips_follow_up()
     }
 
-    #[doc(hidden)]
     pub fn precedes_exercise(&self) -> bool {
         self.precedes_follow_up() && self.current_step().follow_up.as_deref().is_some_and(Step::is_challenge)
     }
 
     /// Moves to the current chapter's follow-up. Returns false if none is ahead.
-    #[doc(hidden)]
     pub fn enter_follow_up(&mut self) -> bool {
         let has_follow_up = self.current_step().follow_up.is_some();
         if has_follow_up {
@@ -82,7 +77,6 @@ impl Course {
     }
 
     /// The chapter's index, the text and the student's response for each follow-up.
-    #[doc(hidden)]
     pub fn follow_ups(&self) -> impl Iterator<Item = (usize, &ChapterWording, Option<StudentResponse>)> {
         self.steps.iter().enumerate().filter_map(|(index, step)| {
             step.follow_up.as_ref().map(|follow_up| (index, &follow_up.wording, follow_up.response))
@@ -90,7 +84,6 @@ impl Course {
     }
 
     /// The chapters' own questions and their follow-ups, in the order in which they are asked.
-    #[doc(hidden)]
     pub fn all_questions(&self) -> impl Iterator<Item = (usize, &ChapterWording, Option<StudentResponse>)> {
         (0..self.steps.len()).flat_map(|index| {
             self.questions().chain(self.follow_ups()).filter(move |&(chapter_index, ..)| chapter_index == index)
@@ -98,7 +91,6 @@ impl Course {
     }
 
     /// Whether a chapter's follow-up question was answered wrongly or skipped.
-    #[doc(hidden)]
     pub fn is_follow_up_missed(&self, chapter_index: usize) -> bool {
         // The author specifies the answer to a follow-up question, so no session is needed to find it.
         let question_step =
@@ -107,7 +99,6 @@ impl Course {
     }
 
     /// Adopts the stored response to each chapter's follow-up, unless it does not fit the question.
-    #[doc(hidden)]
     pub fn restore_follow_ups(&mut self, stored_response: impl Fn(usize) -> Option<StudentResponse>) {
         for (index, step) in self.steps.iter_mut().enumerate() {
             if let Some(step) = &mut step.follow_up {

@@ -9,7 +9,6 @@ use crate::raft::ReplicaId;
 
 impl Course {
     /// The group that the current step is about, and the student's choices.
-    #[doc(hidden)]
     pub fn majorities(&self) -> Option<(Group, Majorities)> {
         let Prompt::Group(group) = self.current_step().prompt else { return None };
         let mut majorities = self.majorities;
@@ -21,19 +20,16 @@ impl Course {
     }
 
     /// The student's choices, whichever step is current.
-    #[doc(hidden)]
     pub const fn chosen_majorities(&self) -> Majorities {
         self.majorities
     }
 
     /// Restores stored choices. The run has to be [prepared](Self::prepare_majorities) again.
-    #[doc(hidden)]
     pub const fn restore_majorities(&mut self, majorities: Majorities) {
         self.majorities = majorities;
     }
 
     /// Selects or deselects a node. Returns false unless the current step is waiting for such a selection.
-    #[doc(hidden)]
     pub fn toggle_node(&mut self, id: ReplicaId) -> bool {
         let Some((group, mut majorities)) = self.majorities().filter(|_| self.is_open()) else { return false };
         majorities.toggle(group, id);
@@ -48,7 +44,6 @@ impl Course {
 
     /// Builds the run that shows the result of the selection. If the student has skipped the task, the missing nodes
     /// are selected for them.
-    #[doc(hidden)]
     pub fn prepare_majorities(&mut self) {
         self.demonstration = None;
         let Some((group, mut majorities)) = self.majorities() else { return };

@@ -110,35 +110,29 @@ impl Course {
         !self.is_open() && !matches!(self.stage, Stage::Guessed(_))
     }
 
-    #[doc(hidden)]
     pub const fn is_lesson(&self) -> bool {
         matches!(self.source, Source::Lesson { .. })
     }
 
-    #[doc(hidden)]
     pub const fn is_standalone_goal(&self) -> bool {
         matches!(self.source, Source::Goal)
     }
 
-    #[doc(hidden)]
     pub fn notes(&self) -> &Notes {
         &self.current_step().notes
     }
 
     /// The events that the current step narrates, one for each sentence. In the [story](super::story), where the
     /// student invents Raft, each possible answer can have its own run and narration, called a *trial*.
-    #[doc(hidden)]
     pub fn beats(&self) -> &Beats {
         self.trial_beats().map_or(&self.current_step().beats, |(beats, _)| beats)
     }
 
-    #[doc(hidden)]
     pub fn beat_wording(&self) -> &BeatWording {
         self.trial_beats().map_or(&self.current_step().beat_wording, |(_, wording)| wording)
     }
 
     /// Whether the question asks which entries are committed at the moment on display.
-    #[doc(hidden)]
     pub fn asks_about_current_commits(&self) -> bool {
         let step = self.current_step();
         let condition = match &step.prompt {
@@ -151,7 +145,6 @@ impl Course {
     }
 
     /// Why the student's response is wrong, if it is.
-    #[doc(hidden)]
     pub fn correction(&self) -> Option<&str> {
         if let Some(ordering) = self.ordering() {
             return self.words().corrections.get(ordering.mistake?).map(String::as_str);
@@ -166,7 +159,6 @@ impl Course {
     }
 
     /// Whether the question of a chapter was answered wrongly or skipped.
-    #[doc(hidden)]
     pub fn is_missed(&self, chapter_index: usize) -> bool {
         let step = &self.steps[chapter_index];
         let (Some(response), Prompt::Node(_) | Prompt::Choices(_) | Prompt::Authored { correct_choice: Some(_) }) =
@@ -177,51 +169,43 @@ impl Course {
         step.session_at_answer().is_some_and(|session| !step.is_correct(response, &session))
     }
 
-    #[doc(hidden)]
     #[must_use]
     pub const fn walkthrough(&self) -> Option<&Walkthrough> {
         if let Source::Walkthrough(walkthrough) = &self.source { Some(walkthrough) } else { None }
     }
 
     /// The current step as the author of a walkthrough wrote it.
-    #[doc(hidden)]
     pub fn walkthrough_step(&self) -> Option<&walkthrough::Step> {
         if let Origin::Moment(step) = self.origin() { Some(step) } else { None }
     }
 
-    #[doc(hidden)]
     pub fn origin(&self) -> &Origin {
         &self.current_step().origin
     }
 
     /// The id of the lesson and the index of the current chapter in it, also if a walkthrough includes that lesson.
-    #[doc(hidden)]
     pub fn chapter(&self) -> Option<(&str, usize)> {
         if let Origin::Chapter(lesson, step_index) = self.origin() { Some((lesson, *step_index)) } else { None }
     }
 
     /// The goal of a link, or of the current step of a walkthrough.
-    #[doc(hidden)]
     pub fn goal(&self) -> Option<Condition> {
         let Prompt::Task(conditions) = &self.current_step().prompt else { return None };
         conditions.first().copied().filter(|_| self.chapter().is_none())
     }
 
     /// The conditions of the current step's task.
-    #[doc(hidden)]
     pub fn task(&self) -> &[Condition] {
         if let Prompt::Task(conditions) = &self.current_step().prompt { conditions } else { &[] }
     }
 
     /// Whether an open question or task has an answer to reveal. A goal has no solution, but may have an explanation,
     /// which is the text in [`ChapterWording::then`].
-    #[doc(hidden)]
     pub fn can_reveal(&self) -> bool {
         self.is_open() && (self.goal().is_none() || !self.words().then.is_empty())
     }
 
     /// Whether nothing is left to show.
-    #[doc(hidden)]
     pub fn is_at_end(&self) -> bool {
         self.step_index + 1 == self.steps.len()
             && !self.can_reveal()
@@ -260,7 +244,6 @@ impl Course {
     }
 
     /// The index of the current chapter.
-    #[doc(hidden)]
     #[must_use]
     pub const fn chapter_index(&self) -> usize {
         self.step_index
@@ -348,7 +331,6 @@ impl Course {
     }
 
     /// Closes the current task as solved by the student.
-    #[doc(hidden)]
     pub fn mark_solved(&mut self) {
         self.stage = Stage::Shown(StudentResponse::Did);
         self.current_step_mut().response = Some(StudentResponse::Did);
@@ -361,13 +343,11 @@ impl Course {
     }
 
     /// The latest answer in the current chapter.
-    #[doc(hidden)]
     pub fn response(&self) -> Option<StudentResponse> {
         self.current_step().response
     }
 
     /// Adopts the stored answer of each chapter, unless it does not fit the question.
-    #[doc(hidden)]
     pub fn restore_answers(&mut self, stored_response: impl Fn(usize) -> Option<StudentResponse>) {
         for (step_index, step) in self.steps.iter_mut().enumerate() {
             step.response = stored_response(step_index).filter(|&response| step.accepts(response));
@@ -381,7 +361,6 @@ impl Course {
     }
 
     /// The start of the run with which the chapter compares its own.
-    #[doc(hidden)]
     pub fn paired_run(&self) -> Option<Session> {
         replay(&self.current_step().next_run_link, 0)
     }
@@ -413,7 +392,6 @@ impl Course {
     }
 
     /// Like [`position`](Self::position). The solution of a challenge is played to its end.
-    #[doc(hidden)]
     pub fn target_position(&self, session: &Session) -> u64 {
         if self.attempt().is_some() { session.length() } else { self.position() }
     }
@@ -456,7 +434,6 @@ impl Course {
     }
 
     /// Moves to a step, or to the last one.
-    #[doc(hidden)]
     pub fn go_to(&mut self, step_index: usize) {
         (self.step_index, self.stage) = (step_index.min(self.steps.len() - 1), Stage::Told);
         (self.is_at_follow_up, self.skipped_chapters) = (false, 0);
@@ -478,7 +455,6 @@ impl Course {
         matches!(self.current_step().prompt, Prompt::Node(_))
     }
 
-    #[doc(hidden)]
     pub const fn has_other_answers(&self) -> bool {
         self.has_other_answers
     }

@@ -17,7 +17,6 @@ impl Course {
     }
 
     /// The note and the rule that follow the current step, once its answer is shown.
-    #[doc(hidden)]
     pub fn closing_note(&self) -> Option<&str> {
         let index = self.step_index + 1;
         (self.is_step_finished() && self.is_note(index)).then(|| self.steps[index].wording.says.as_str())

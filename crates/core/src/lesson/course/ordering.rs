@@ -15,7 +15,6 @@ pub struct Ordering {
 
 impl Course {
     /// `None` if the current step is not an ordering question. Once the step is closed, all choices are placed.
-    #[doc(hidden)]
     pub fn ordering(&self) -> Option<Ordering> {
         let Prompt::Order(correct_order) = &self.current_step().prompt else { return None };
         // `Told` means that the question is still open.

@@ -12,7 +12,6 @@ use std::ops::Range;
 
 impl Course {
     /// Starts a walkthrough, and takes the lessons that it includes from `lessons`. `None` if it is invalid.
-    #[doc(hidden)]
     pub fn of_walkthrough(walkthrough: Walkthrough, lessons: &[Lesson]) -> Option<Self> {
         let mut steps = Vec::new();
         for (part, step) in walkthrough.steps.iter().enumerate() {
@@ -25,7 +24,6 @@ impl Course {
 
     /// Switches the included lessons to the language of `lessons`. It does nothing if that would change which lessons
     /// or chapters are missing, because the steps would no longer correspond.
-    #[doc(hidden)]
     pub fn translate_parts(&mut self, lessons: &[Lesson]) {
         let translated_course =
             self.walkthrough().and_then(|walkthrough| Self::of_walkthrough(walkthrough.clone(), lessons));
@@ -37,19 +35,16 @@ impl Course {
     }
 
     /// The index of the current part.
-    #[doc(hidden)]
     pub fn part(&self) -> usize {
         self.steps[self.step_index].walkthrough_step_index
     }
 
     /// The title of the included lesson that is on display, or else of the course.
-    #[doc(hidden)]
     pub fn part_title(&self) -> &str {
         self.steps[self.step_index].lesson_title.as_ref().unwrap_or(&self.title)
     }
 
     /// The table of contents: for each part, the indexes of its steps, and its lesson's title or the author's note.
-    #[doc(hidden)]
     pub fn agenda(&self) -> impl Iterator<Item = (Range<usize>, &str)> {
         self.steps.chunk_by(|step, next| step.walkthrough_step_index == next.walkthrough_step_index).scan(
             0,
@@ -64,7 +59,6 @@ impl Course {
     }
 
     /// The references that lead to no lesson or no chapter.
-    #[doc(hidden)]
     pub fn missing_references(&self) -> impl Iterator<Item = &Origin> {
         self.steps.iter().map(|step| &step.origin).filter(|origin| matches!(origin, Origin::Missing(..)))
     }

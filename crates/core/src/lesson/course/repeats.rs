@@ -6,7 +6,6 @@ use crate::lesson::path::{REPEATED_CHAPTERS, REPEATED_EXERCISES};
 
 impl Course {
     /// Turns skipping on. Call this for a student who has finished the introductory [story](crate::lesson::story).
-    #[doc(hidden)]
     pub const fn skip_repeats(&mut self) {
         self.skips_repeats = !self.has_class;
     }
@@ -27,7 +26,6 @@ impl Course {
 
     /// How many chapters were skipped just before the current one. It is 0 once the student has moved past the opening
     /// text of the chapter (`Stage::Told`).
-    #[doc(hidden)]
     pub fn skipped_chapters(&self) -> usize {
         if self.stage == super::Stage::Told && !self.is_at_follow_up { self.skipped_chapters } else { 0 }
     }

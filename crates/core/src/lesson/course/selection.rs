@@ -18,7 +18,6 @@ fn subject_node(condition: &Condition) -> Option<ReplicaId> {
 impl Course {
     /// The choices of the open question, if they can be told apart in the picture, because they are about different
     /// nodes or their entries. The first two choices are taken as representative.
-    #[doc(hidden)]
     pub fn selectable_choices(&self) -> Option<&[Condition]> {
         match self.open_prompt()? {
             Prompt::Choices(choices)
@@ -31,7 +30,6 @@ impl Course {
     }
 
     /// The answer that selecting a node gives to the open question.
-    #[doc(hidden)]
     pub fn response_for_node(&self, id: ReplicaId) -> Option<StudentResponse> {
         if self.is_open() && self.is_about_nodes() {
             return Some(StudentResponse::Node(id));
@@ -43,7 +41,6 @@ impl Course {
     }
 
     /// The answer that selecting an entry gives, in any log or in a message.
-    #[doc(hidden)]
     pub fn response_for_entry(&self, sim: &Sim, offset: u64, term: u32) -> Option<StudentResponse> {
         let is_about_entry = |condition: &Condition| {
             let stored_entry = subject_node(condition).and_then(|id| sim.log(id)?.get(offset));

@@ -46,7 +46,6 @@ impl Course {
     }
 
     /// A single task that starts at the current moment of a run.
-    #[doc(hidden)]
     pub fn of_goal(session: &Session, goal: Condition, title: String) -> Option<Self> {
         let (run, position) = (session.run().to_link(), session.position());
         let step = Step { run_link: run, position, prompt: Prompt::Task(vec![goal]), ..Step::default() };

@@ -96,7 +96,6 @@ pub(super) fn steps(story: &Arc<Story>) -> Vec<Step> {
 
 impl Course {
     /// Whether the next chapter follows without a click, as it does in the [tour](crate::lesson::story::TOUR).
-    #[doc(hidden)]
     #[must_use]
     pub fn auto_advances(&self) -> bool {
         let is_tour = |step: &Step| step.story.as_ref().is_some_and(|story| story.is_tour());
@@ -104,7 +103,6 @@ impl Course {
     }
 
     /// Whether the step invites experiments, and has no solution to show.
-    #[doc(hidden)]
     #[must_use]
     pub fn is_open_ended(&self) -> bool {
         self.story().is_some_and(|story_place| {
@@ -113,14 +111,12 @@ impl Course {
     }
 
     /// Whether the step shows the result of a wrong choice, which leads back to that choice.
-    #[doc(hidden)]
     #[must_use]
     pub fn needs_another_choice(&self) -> bool {
         self.story().is_some_and(|story_place| !story_place.is_complete)
     }
 
     /// The current section and the number of sections: parts if the lesson has them, and otherwise chapters.
-    #[doc(hidden)]
     #[must_use]
     pub fn section(&self) -> (usize, usize) {
         self.story().map_or_else(
@@ -130,7 +126,6 @@ impl Course {
     }
 
     /// Where the student is in the story. `None` if the current step belongs to another lesson.
-    #[doc(hidden)]
     pub fn story(&self) -> Option<StoryPlace<'_>> {
         let (story, (_, index)) = self.current_step().story.as_deref().zip(self.chapter())?;
         let (chapter, is_retest) = (&story.chapters[index], self.is_at_follow_up);
@@ -165,7 +160,6 @@ impl Course {
     }
 
     /// The run of the repair or the attack that the student has chosen.
-    #[doc(hidden)]
     pub fn trial(&self) -> Option<&Clip> {
         self.story().filter(|story_place| story_place.trial_index.is_some()).map(|story_place| story_place.clip)
     }

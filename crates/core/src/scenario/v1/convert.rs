@@ -222,12 +222,10 @@ pub fn display_number(id: ReplicaId) -> u8 {
     client_number(id).map_or(id.0 + 1, |client| client + FIRST_CLIENT_NUMBER)
 }
 
-#[deny(clippy::wildcard_enum_match_arm)]
 fn sync_mode_out(mode: SyncMode) -> wire::SyncMode {
     match mode {
         SyncMode::Blocking => wire::SyncMode::Blocking,
         SyncMode::Background => wire::SyncMode::Background,
-        _ => unreachable!("{mode:?} has no wire form"),
     }
 }
 
@@ -238,7 +236,6 @@ const fn sync_mode_in(mode: wire::SyncMode) -> SyncMode {
     }
 }
 
-#[doc(hidden)]
 pub fn disk_out(disk: DiskSettings) -> wire::Disk {
     let DiskSettings { sync_interval_us, durations, .. } = disk;
     let Durations { sync_us, apply_us, snapshot_us, sync_mode, .. } = durations;

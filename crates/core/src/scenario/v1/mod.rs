@@ -25,7 +25,6 @@ mod wire;
 pub(super) use before_1_0::upgrade_file;
 pub(crate) use bundle::DocumentKind;
 pub(super) use bundle::{Bundle, first_run};
-#[doc(hidden)]
 pub use convert::disk_out;
 pub use convert::display_number;
 pub(super) use convert::{command_in, command_out, run_in, run_out};

@@ -261,7 +261,6 @@ const fn is_true(value: &bool) -> bool {
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 #[cfg_attr(all(feature = "typescript", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum Variant {
     /// currentTerm is not persisted.
     VolatileTerm,
@@ -314,7 +313,6 @@ pub enum Variant {
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 #[cfg_attr(all(feature = "typescript", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(deny_unknown_fields)]
-#[non_exhaustive]
 pub struct Quorum {
     /// The number of votes that a candidate needs.
     pub election: u8,
@@ -857,7 +855,6 @@ pub enum Command {
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 #[cfg_attr(all(feature = "typescript", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum SyncMode {
     /// Its executor runs no task, as in Kafka.
     #[default]
@@ -871,7 +868,6 @@ pub enum SyncMode {
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 #[cfg_attr(all(feature = "typescript", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(default, deny_unknown_fields)]
-#[non_exhaustive]
 pub struct Disk {
     /// With 0, every write is synced before it is acknowledged. Otherwise the disk is synced at each multiple of this
     /// many microseconds, and a crash loses what was written since. At most one hour.

@@ -15,7 +15,6 @@ use crate::raft::voters::Voters;
 /// gets a new number, and a stored run keeps the number that it was recorded with. KRaft's revisions share the
 /// numbering; see [`Behaviour`](crate::raft::kraft::Behaviour).
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Revision {
     /// `behaviour` 1 and 2: a leader never lowers matchIndex, so it cannot repair a follower that has lost entries.
     #[default]

@@ -10,7 +10,6 @@ use crate::raft::checks::{ProtocolRule, RuleName};
 
 /// What a variant does to Raft's guarantees.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Impact {
     /// The variant preserves safety and progress.
     Safe,
@@ -24,7 +23,6 @@ pub enum Impact {
 
 /// The numbers of nodes that elect a leader and that commit an entry, in place of majorities.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Quorum {
     pub election: u8,
     pub commit: u8,
@@ -49,7 +47,6 @@ macro_rules! variants {
         /// A change to one of Raft's rules. Stored runs identify a variant by its position, so new variants go at the
         /// end.
         #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-        #[non_exhaustive]
         pub enum Variant { $($(#[$doc])* $variant,)* }
 
         static RULES: &[ProtocolRule] = &[$(

@@ -37,12 +37,10 @@ pub enum VoterSource {
 /// a lower revision serves only to replay older runs. `docs/reference/kraft.md` lists the differences under "Older
 /// behaviours".
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
-#[non_exhaustive]
 pub enum Behaviour {
     /// The rules of the preview, the release before 1.0. They equal those of `V1`, except that a starting replica
     /// queues no update of its state machine, which changes the numbers of all later tasks. This value is used only to
     /// convert a run from that release, and is never saved.
-    #[doc(hidden)]
     Preview = 0,
     /// The rules of Raftwerk 1.0.
     V1 = 1,

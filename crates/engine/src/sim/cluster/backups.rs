@@ -13,7 +13,6 @@ impl Sim {
         self.backups.iter().find(|backup| backup.replica == id)
     }
 
-    #[doc(hidden)]
     #[must_use]
     pub const fn has_backups(&self) -> bool {
         !self.backups.is_empty()

@@ -10,7 +10,6 @@ use crate::sim::trace::{MessageInTask, TraceEvent, TraceEventKind};
 
 /// One input of a step, presented as if it were a step of its own.
 #[derive(Debug)]
-#[non_exhaustive]
 pub struct HandledInput {
     pub source: InputSource,
     /// See [`Input::is_trigger`].
@@ -23,7 +22,6 @@ pub struct HandledInput {
 
 impl Sim {
     /// Calls `run_step` on a copy of the cluster, and returns each input of that step with the states around it.
-    #[doc(hidden)]
     #[must_use]
     pub fn replay_by_input(&self, run_step: &dyn Fn(&mut Self)) -> Vec<HandledInput> {
         let replay = |stages| {

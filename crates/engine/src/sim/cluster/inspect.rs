@@ -56,7 +56,6 @@ impl Sim {
 
     /// The [voters](Self::voters), with the quorum size that is needed to commit an entry. That is a majority, unless
     /// the run sets separate quorum sizes for elections and commits.
-    #[doc(hidden)]
     #[must_use]
     pub fn committers(&self) -> Voters {
         self.settings.protocol.committers(self.voters())
@@ -151,7 +150,6 @@ impl Sim {
 
     /// The first step in which a node truncated its log, and so left a committed entry on fewer than a quorum of
     /// voters.
-    #[doc(hidden)]
     #[must_use]
     pub const fn first_discard_of_committed(&self) -> Option<u64> {
         self.checker.first_discard()
@@ -241,7 +239,6 @@ impl Sim {
 
     /// The latest snapshot of a running or stopped node: the log position at which the snapshot ends, and the state
     /// machine that it contains.
-    #[doc(hidden)]
     #[must_use]
     pub fn latest_snapshot(&self, id: ReplicaId) -> Option<SnapshotContents<'_>> {
         match self.members.get(id.index())? {
@@ -267,7 +264,6 @@ impl Sim {
     }
 
     /// A summary of a stopped node's executor: how many tasks it ran, and which were still queued.
-    #[doc(hidden)]
     #[must_use]
     pub fn stopped_executor(&self, id: ReplicaId) -> Option<&StoppedExecutor> {
         match self.members.get(id.index())? {
@@ -277,7 +273,6 @@ impl Sim {
     }
 
     /// Whether any disk has [lost data](Self::disk_losses) that Raft assumes to be durable.
-    #[doc(hidden)]
     #[must_use]
     pub const fn has_lost_a_disk(&self) -> bool {
         !self.disk_losses.is_empty()

@@ -199,7 +199,6 @@ impl Sim {
     ///
     /// The cluster follows the current protocol rules, but numbers its timers and tasks and computes its digests as
     /// that release did. Returns `None` if the settings use a feature that the preview release lacked.
-    #[doc(hidden)]
     #[must_use]
     pub fn with_preview_names(settings: SimSettings) -> Option<Self> {
         Some(Self::start(

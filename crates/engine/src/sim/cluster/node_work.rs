@@ -83,7 +83,6 @@ impl Sim {
 
     /// The actions that reproduce each node's current disk settings and stall in a new cluster that starts with the
     /// same [`extensions`](Self::extensions).
-    #[doc(hidden)]
     #[must_use]
     pub fn extension_changes(&self) -> Vec<Command> {
         let initial = self.extensions.disk;

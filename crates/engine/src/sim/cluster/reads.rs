@@ -20,14 +20,12 @@ pub struct SubmittedRead {
 
 impl Sim {
     /// The latest reads, oldest first.
-    #[doc(hidden)]
     #[must_use]
     pub fn reads(&self) -> &[SubmittedRead] {
         &self.reads
     }
 
     /// What a read is waiting for, and the node that holds it up. For a read at a follower, that can be the leader.
-    #[doc(hidden)]
     #[must_use]
     pub fn read_wait(&self, read: SubmittedRead) -> Option<(ReplicaId, ReadWait)> {
         let wait_at = |id| Some((id, self.replica(id)?.read_wait(read.ticket)?));

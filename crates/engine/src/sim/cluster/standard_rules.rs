@@ -21,7 +21,6 @@ enum State {
 impl Sim {
     /// Saves a node's protocol state, for [`with_standard_rules`](Self::with_standard_rules); `None` if there is no
     /// such node.
-    #[doc(hidden)]
     #[must_use]
     pub fn node_state(&self, id: ReplicaId) -> Option<NodeState> {
         match self.members.get(id.index())? {
@@ -34,7 +33,6 @@ impl Sim {
     /// A copy of the cluster in which node `id` runs the unmodified protocol. The copy's settings are reset to that
     /// protocol too. If `state` is given, it replaces the node's protocol state. The node keeps its timers, so the copy
     /// has the same next event.
-    #[doc(hidden)]
     #[must_use]
     pub fn with_standard_rules(&self, id: ReplicaId, state: Option<&NodeState>) -> Self {
         let mut sim = self.clone();

@@ -7,7 +7,6 @@ use crate::executor::MockEventExecutor;
 use crate::raft::{CompletedTask, ExecutorMode, RaftClientDriver, Task, TaskKind};
 
 #[derive(Clone, Debug, Default)]
-#[non_exhaustive]
 pub struct StoppedExecutor {
     /// The number of tasks that it ran.
     pub count: u64,

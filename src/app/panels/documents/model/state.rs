@@ -9,7 +9,6 @@ use serde::{Deserialize, Serialize};
 
 /// A user action in the walkthrough editor or the state editor, whichever is open.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub enum DocumentMsg {
     /// Undoes or redoes one edit.
     UndoOrRedo(Direction),

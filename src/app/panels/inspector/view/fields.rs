@@ -63,7 +63,6 @@ pub fn replica(session: &Session, sim: &Sim, id: ReplicaId) -> Vec<Row> {
 }
 
 /// Like [`replica`], in the given phrases.
-#[doc(hidden)]
 #[must_use]
 pub fn replica_in(language: Phrases, session: &Session, sim: &Sim, id: ReplicaId) -> Vec<Row> {
     let Some(status) = sim.status(id) else {
@@ -182,7 +181,6 @@ pub fn in_flight(session: &Session, sim: &Sim, delivery: &EventName) -> Option<M
 }
 
 /// Like [`in_flight`], in the given phrases.
-#[doc(hidden)]
 #[must_use]
 pub fn in_flight_in(language: Phrases, session: &Session, sim: &Sim, delivery: &EventName) -> Option<MessageView> {
     let flight_name @ (from, ..) = message_of(*delivery)?;

@@ -113,7 +113,6 @@ pub fn embed_run(session: &Session, address: &str) -> String {
 }
 
 /// The `iframe` for a URL fragment.
-#[doc(hidden)]
 #[must_use]
 pub fn embed_code(title: &str, fragment: &str, address: &str, (width, height): (u32, u32)) -> String {
     iframe(title, &changed_url(address, |route| fragment.clone_into(&mut route.fragment)), (width, height))

@@ -5,7 +5,6 @@ use crate::lesson::walkthrough::{CHOICES_MAX, Step};
 
 /// An edit to the list of choices. Each number is the index of a choice.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub enum ChoiceEdit {
     Write(usize, String),
     /// Adds one choice per line: in place of this choice if it is blank, and otherwise after it.

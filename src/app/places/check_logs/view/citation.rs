@@ -7,7 +7,6 @@ use std::fmt;
 
 /// A line in a file.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[non_exhaustive]
 pub struct Citation {
     /// Empty for text that did not come from a file.
     pub file: String,

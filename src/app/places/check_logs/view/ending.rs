@@ -12,7 +12,6 @@ use serde::Serialize;
 
 /// The last time that a node did something.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
-#[non_exhaustive]
 pub struct LastEvent {
     /// Identifies the kind of event for scripts, such as `led` or `timed_out`. It is the same in every language.
     pub code: &'static str,
@@ -31,7 +30,6 @@ pub struct LastEvent {
 
 /// One node at the end of a failed test, or of a log without a leader.
 #[derive(Clone, Debug, PartialEq, Serialize)]
-#[non_exhaustive]
 pub struct NodeEnding {
     pub node: String,
     /// In the order of the log.

@@ -16,7 +16,6 @@ use serde::Serialize;
 
 /// One of the values that a rule compares.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[non_exhaustive]
 pub struct Compared {
     pub name: String,
     pub value: String,
@@ -24,7 +23,6 @@ pub struct Compared {
 
 /// A proven violation of a rule.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[non_exhaustive]
 pub struct Finding {
     #[serde(flatten)]
     pub at: Citation,

@@ -15,7 +15,6 @@ use serde::Serialize;
 
 /// A pattern that may explain why a test stalled, or a problem that a server logs. It is not a violation.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[non_exhaustive]
 pub struct HintRow {
     /// The first line of the evidence.
     #[serde(flatten)]

@@ -21,7 +21,6 @@ use serde::Serialize;
 
 /// The two log lines between which the shortest or the longest possible time without a leader is measured.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[non_exhaustive]
 pub struct CitedInterval {
     pub from: Citation,
     pub to: Citation,
@@ -29,7 +28,6 @@ pub struct CitedInterval {
 
 /// A row of the election table.
 #[derive(Clone, Debug, PartialEq, Serialize)]
-#[non_exhaustive]
 pub struct ElectionRow {
     pub term: Option<u32>,
     /// `None` in a last row for a log that ends without a leader.
@@ -76,7 +74,6 @@ fn node_names(trace: &Trace, nodes: ReplicaSet) -> String {
 }
 
 /// The stable code and the text of an election's cause.
-#[deny(clippy::wildcard_enum_match_arm)]
 fn cause_code_and_text(trace: &Trace, election: &Election) -> (&'static str, String) {
     let old_leader_name = election.previous.map_or_else(|| label!("trace-old-leader"), |id| node_name(trace, id));
     let (code, text) = match election.cause {
@@ -116,7 +113,6 @@ fn cause_code_and_text(trace: &Trace, election: &Election) -> (&'static str, Str
         Cause::ForcedNewCluster(node) => {
             ("forced_new_cluster", label!("trace-cause-forced", node = node_name(trace, node)))
         }
-        _ => unreachable!("the cause has no sentence"),
     };
     match election.missing_quorum {
         Some(nodes) => ("no_quorum", label!("trace-cause-no-quorum", cause = text, nodes = node_names(trace, nodes))),
@@ -201,7 +197,6 @@ impl ElectionRow {
 
 /// A check that could not be made.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[non_exhaustive]
 pub struct Unchecked {
     pub code: &'static str,
     pub text: String,
@@ -229,14 +224,12 @@ pub fn unchecked(trace: &Trace, coverage: &Coverage, elections: &[Election]) -> 
 }
 
 /// Why a new section begins here: for example, because the cluster was restored from a snapshot.
-#[deny(clippy::wildcard_enum_match_arm)]
 fn restart_reason(restart: Restart) -> String {
     match restart {
         Restart::Snapshot => label!("trace-restart-snapshot"),
         Restart::Reformatted => label!("trace-restart-reformatted"),
         Restart::Empty => label!("trace-restart-empty"),
         Restart::OlderData => label!("trace-restart-older"),
-        _ => unreachable!("the restart has no reason"),
     }
 }
 
@@ -298,7 +291,6 @@ pub fn title(import: &Import, section_index: usize) -> String {
 
 /// The report on one test run or Raft group.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct SectionReport {
     pub title: String,
     pub nodes: Vec<String>,

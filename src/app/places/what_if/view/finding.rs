@@ -16,7 +16,6 @@ pub fn node_name(node_number: u8, node_names: &[String]) -> String {
 }
 
 /// The heading for one way in which a trial can end, such as a split vote.
-#[deny(clippy::wildcard_enum_match_arm)]
 pub fn ending_name(ending: Ending, node_names: &[String]) -> String {
     match ending {
         Ending::Winner(node_number) => {
@@ -24,7 +23,6 @@ pub fn ending_name(ending: Ending, node_names: &[String]) -> String {
         }
         Ending::SplitVote => label!("outcome-split"),
         Ending::Limit => label!("experiment-reached-limit"),
-        _ => unreachable!("the ending has no name"),
     }
 }
 
@@ -82,7 +80,6 @@ fn election_sentences(trials: &[Trial], node_names: &[String]) -> Vec<String> {
 }
 
 /// Says how the trials mostly end within one range of the values of a [sweep](crate::experiment::Sweep).
-#[deny(clippy::wildcard_enum_match_arm)]
 fn interval_text(SweepInterval { from, to, ending, .. }: SweepInterval, node_names: &[String]) -> String {
     let range = if from == to { from.to_string() } else { format!("{from}–{to}") };
     let Some(ending) = ending else { return label!("result-stretch-mixed", range = range) };
@@ -92,7 +89,6 @@ fn interval_text(SweepInterval { from, to, ending, .. }: SweepInterval, node_nam
         }
         Ending::SplitVote => label!("result-stretch-split", range = range),
         Ending::Limit => label!("result-stretch-limit", range = range),
-        _ => unreachable!("the ending has no sentence"),
     }
 }
 

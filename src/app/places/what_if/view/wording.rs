@@ -53,14 +53,12 @@ pub fn share(share: Share) -> String {
 }
 
 /// Describes a value that the Raft paper reports.
-#[deny(clippy::wildcard_enum_match_arm)]
 pub fn published_result(value: PublishedResult) -> String {
     let message_id = match value {
         PublishedResult::Over(_) => "published-over",
         PublishedResult::Median(_) => "published-median",
         PublishedResult::Mean(_) => "published-mean",
         PublishedResult::Worst(_) => "published-worst",
-        _ => unreachable!("the published value has no sentence"),
     };
     label!(message_id, ms = value.ms())
 }

@@ -91,7 +91,6 @@ impl LessonPlayer {
     }
 
     /// The current course if it is a lesson, which has an id and stored progress, unlike a walkthrough.
-    #[doc(hidden)]
     #[must_use]
     pub fn lesson(&self) -> Option<&Course> {
         self.course().filter(|course| course.is_lesson())

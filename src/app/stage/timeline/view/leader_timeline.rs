@@ -183,7 +183,6 @@ pub(crate) fn other_branches(session: &Session, scale: &Scale) -> Vec<(u64, u64)
 
 /// The labels of a log's timeline.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Axis {
     /// One for each mark of the scale; none if the log has no times.
     pub ticks: Vec<String>,

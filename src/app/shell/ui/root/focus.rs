@@ -61,7 +61,7 @@ impl Root {
             // A screen that closes returns the focus to its button, and a frame leaves the focus with its host.
             let returns_to_run = is_closing && page.screen().is_none();
             let is_focus_in_host = is_framed() && document().has_focus() != Ok(true);
-            (self.popup, self.pending_focus) = (None, (!returns_to_run && !is_focus_in_host).then_some(HEADING));
+            (self.popup, self.focus.selector) = (None, (!returns_to_run && !is_focus_in_host).then_some(HEADING));
             window().scroll_to_with_x_and_y(0.0, 0.0);
         }
         if page.view_state.has_selection() {
@@ -69,26 +69,26 @@ impl Root {
             let is_new_selection = selection_before != (page.view_state.subject(), page.view_state.inspected_event())
                 || is_action && browser::has_element(".inspector .actions :focus");
             if is_new_selection && !browser::has_element(".next-events :focus, .pager :focus") {
-                self.pending_focus = Some(".inspector, .action-menu > *");
+                self.focus.selector = Some(".inspector, .action-menu > *");
             }
         } else if ![overlay_before, Overlay::None].contains(&page.view_state.overlay()) {
             // Another panel has opened, so focus its heading.
-            self.pending_focus = Some(".words [tabindex='-1'], .screen h1");
+            self.focus.selector = Some(".words [tabindex='-1'], .screen h1");
         }
         if was_in_tabs {
-            self.pending_focus = Some(".panel-tabs [aria-pressed=true]");
+            self.focus.selector = Some(".panel-tabs [aria-pressed=true]");
         }
         // Only a glossary term or a rule is marked as `SEARCH_TARGET`. Other search results open a whole panel.
         let has_search_mark = page.view_state.searched_term_index.is_some()
             || page.protocol_view.found_rule.is_some() && page.screen().is_none();
-        self.pending_focus = target_selector
+        self.focus.selector = target_selector
             .filter(|&target_selector| target_selector != SEARCH_TARGET || has_search_mark)
-            .or(self.pending_focus);
+            .or(self.focus.selector);
         if is_closing && overlay_before != page.view_state.overlay() {
-            self.closed_panel = Some(overlay_before);
+            self.focus.closed_panel = Some(overlay_before);
         }
         if had_keyboard_focus && !page.view_state.has_selection() {
-            self.closed_selection = subject;
+            self.focus.closed_selection = subject;
         }
         redraw
     }

@@ -2,7 +2,7 @@
 //! something moves, [`Root::next_frame`] advances playback in each animation frame, and [`Root::animate`] moves the
 //! arrows and timers directly, without a render. The text and the panels are throttled during playback.
 
-use super::Root;
+use super::{PanelContent, Root};
 use crate::app::common::ui::bridge::Bridge;
 use crate::app::common::ui::browser;
 use crate::app::common::view::wording::language;
@@ -47,35 +47,33 @@ impl Root {
     fn refresh_panels(&mut self) -> bool {
         let node_count = self.app.page().session().map_or(0, |session| session.sim().replicas());
         let is_throttled = node_count >= LARGE_CLUSTER_NODES || self.app.page().playback.pace() == Pace::Fast;
-        let is_recent =
-            || is_throttled && browser::now_ms() - self.panels_refreshed_ms < PANEL_MS_PER_NODE * f64::from(node_count);
-        if !self.has_stale_panels || self.is_playing_through() && is_recent() {
+        let is_waiting = is_throttled && self.is_playing_through();
+        if !self.panels.is_due(if is_waiting { PANEL_MS_PER_NODE * f64::from(node_count) } else { 0.0 }) {
             return false;
         }
         let source = self.app.page().source();
-        self.arrangement = source.arrangement(self.sizes.screen_rem());
-        self.contents = source.panel_contents(&|pane| self.arrangement.shows(pane), self.sizes.widths());
-        let narration = source.narration().unwrap_or_default();
-        if *self.narration != narration {
+        let arrangement = source.arrangement(self.sizes.screen_rem());
+        let contents = source.panel_contents(&|pane| arrangement.shows(pane), self.sizes.widths());
+        let (mut narration, new_narration) =
+            (self.panels.content.narration.clone(), source.narration().unwrap_or_default());
+        if *narration != new_narration {
             // The text has changed, so the pointer may no longer be over the same node names.
             self.pointed_nodes = ReplicaSet::default();
-            self.narration = Rc::new(narration);
+            narration = Rc::new(new_narration);
         }
-        self.timeline = source.timeline().unwrap_or_default();
-        (self.panels_refreshed_ms, self.has_stale_panels, self.is_cluster_only) = (browser::now_ms(), false, false);
+        let timeline = source.timeline().unwrap_or_default();
+        self.panels.replace(PanelContent { narration, timeline, arrangement, contents });
+        self.is_cluster_only = false;
         true
     }
 
     /// Lists the steps again, unless the run is playing and the list is recent. Returns true if it has changed.
     fn refresh_steps(&mut self) -> bool {
-        if !self.has_stale_steps
-            || self.is_playing_through() && browser::now_ms() - self.steps_refreshed_ms < STEPS_INTERVAL_MS
-        {
+        if !self.steps.is_due(if self.is_playing_through() { STEPS_INTERVAL_MS } else { 0.0 }) {
             return false;
         }
         let steps = self.app.page().source().steps().map(Rc::from);
-        (self.steps_refreshed_ms, self.has_stale_steps) = (browser::now_ms(), false);
-        std::mem::replace(&mut self.steps, steps) != self.steps
+        self.steps.replace(steps) != self.steps.content
     }
 
     /// Whether playback is about to leave this moment, so that its text may lag. It pauses at a
@@ -96,7 +94,8 @@ impl Root {
         if self.app.place_states().practice_page.is_some() {
             return;
         }
-        (self.has_stale_panels, self.has_stale_steps) = (true, true);
+        self.panels.mark_stale();
+        self.steps.mark_stale();
         self.refresh_steps();
         self.is_cluster_only = !self.refresh_panels();
         let Some(scene) = &self.app.page().scene else { return };
@@ -132,9 +131,9 @@ impl Root {
     fn terms_on_screen(&self) -> impl Iterator<Item = u32> {
         let scenes = self.app.page().scene.iter().chain(self.app.page().compared_scene());
         let node_terms = scenes.clone().flat_map(|scene| &scene.nodes).map(|node| node.term);
-        let entry_terms = self.contents.table.iter().flat_map(|table| table.terms());
+        let entry_terms = self.panels.content.contents.table.iter().flat_map(|table| table.terms());
         let message_terms = scenes.flat_map(|scene| &scene.flights).map(|flight| flight.term);
-        let leader_terms = self.timeline.leaders.periods.iter().rev().map(|period| period.term);
+        let leader_terms = self.panels.content.timeline.leaders.periods.iter().rev().map(|period| period.term);
         node_terms.chain(entry_terms).chain(message_terms).chain(leader_terms)
     }
 
@@ -201,9 +200,11 @@ impl Root {
             let is_throttled = scene.nodes.len() >= LARGE_CLUSTER_NODES.into() && self.is_playing_through();
             if !is_throttled || now_ms - self.clock_drawn_ms >= CLOCK_INTERVAL_MS {
                 self.clock_drawn_ms = now_ms;
-                let clock_text = self.timeline.clock.clone().unwrap_or_else(|| language().time(playhead_us));
-                let place = self.timeline.scale.place(self.refreshed_position, shown_us);
-                let playhead_x = x_at_time(&self.timeline.leaders, self.sizes.timeline_width, self.sizes.rem, place);
+                let clock_text =
+                    self.panels.content.timeline.clock.clone().unwrap_or_else(|| language().time(playhead_us));
+                let place = self.panels.content.timeline.scale.place(self.refreshed_position, shown_us);
+                let playhead_x =
+                    x_at_time(&self.panels.content.timeline.leaders, self.sizes.timeline_width, self.sizes.rem, place);
                 self.main_viewport.motion.draw_time(&clock_text, playhead_x);
             }
         }

@@ -44,7 +44,7 @@ impl Root {
                 data-rows={self.row_count().to_string()}
             >
                 { self.header() }
-                { sidebar::replay_sidebar(imported_logs, replay, &self.narration, notice, &on_log_msg) }
+                { sidebar::replay_sidebar(imported_logs, replay, &self.panels.content.narration, notice, &on_log_msg) }
                 { self.toolbar() }
                 { cluster_view }
                 { self.footer() }

@@ -88,7 +88,7 @@ impl Root {
                 self.send(AppMsg::Go(place));
             }
             HeaderMsg::Open(popup) => {
-                self.pending_focus = focus_target(std::mem::replace(&mut self.popup, popup), popup);
+                self.focus.selector = focus_target(std::mem::replace(&mut self.popup, popup), popup);
             }
             HeaderMsg::ShareRun => {
                 self.popup = None;

@@ -7,6 +7,7 @@ mod input;
 mod practice;
 mod regions;
 mod screens;
+mod throttle;
 
 use super::callbacks::Callbacks;
 use super::header::Popup;
@@ -48,6 +49,7 @@ use gloo_render::AnimationFrame;
 use gloo_timers::callback::Timeout;
 use gloo_utils::document;
 use std::rc::Rc;
+use throttle::Throttled;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
@@ -73,6 +75,47 @@ pub fn create_app(linked_lesson: Option<Lesson>) {
     STARTUP_APP.set(Some(App::new(history::current_entry(), conditions, linked_lesson, Box::new(Browser))));
 }
 
+/// What the regions around the cluster view show.
+struct PanelContent {
+    narration: Rc<Narration>,
+    timeline: Timeline,
+    arrangement: Arrangement,
+    contents: Contents,
+}
+
+impl Default for PanelContent {
+    fn default() -> Self {
+        Self {
+            narration: Rc::default(),
+            timeline: Timeline::default(),
+            arrangement: Arrangement::Simple(None),
+            contents: Contents::default(),
+        }
+    }
+}
+
+/// Where the focus goes after the next render.
+#[derive(Default)]
+struct PendingFocus {
+    /// The selector of the element to focus.
+    selector: Option<&'static str>,
+    /// What was selected in the inspector that has just closed. The focus returns to it.
+    closed_selection: Option<Selected>,
+    /// The panel that the user has just closed. The focus returns to the button that opens it.
+    closed_panel: Option<Overlay>,
+}
+
+/// The running timers. Dropping one cancels it.
+#[derive(Default)]
+struct Timers {
+    /// Starts the next slice of grading an assignment's results.
+    grading: Option<Timeout>,
+    /// Updates the address once the user has paused.
+    address: Option<Timeout>,
+    /// Starts the next slice of the replays for *Why?*.
+    cause_test: Option<Timeout>,
+}
+
 /// The model, and the state that only rendering needs: cached content, measured sizes, the focus and timers.
 pub struct Root {
     app: App,
@@ -81,19 +124,10 @@ pub struct Root {
     /// The cluster view of the run that is being compared.
     compared_viewport: Viewport,
     slide: Option<SlideView>,
-    narration: Rc<Narration>,
-    timeline: Timeline,
-    steps: Option<Rc<[ListedStep]>>,
-    /// When the steps were listed, and whether the run has advanced since.
-    steps_refreshed_ms: f64,
-    has_stale_steps: bool,
+    panels: Throttled<PanelContent>,
+    steps: Throttled<Option<Rc<[ListedStep]>>>,
     /// Where a node's speech bubble is drawn in the main cluster view.
     bubble: Option<Bubble>,
-    arrangement: Arrangement,
-    contents: Contents,
-    /// When the panels were computed, and whether the run has advanced since.
-    panels_refreshed_ms: f64,
-    has_stale_panels: bool,
     /// Whether the next render leaves out the text and the panels, because a large cluster is playing.
     is_cluster_only: bool,
     /// The number of the run's steps that had begun at the last refresh.
@@ -112,20 +146,10 @@ pub struct Root {
     last_frame_ms: Option<f64>,
     /// Whether the last event was an animation frame.
     is_in_frame: bool,
-    /// The selector of the element to focus after the next render.
-    pending_focus: Option<&'static str>,
-    /// What was selected in the inspector that has just closed. The focus returns to it.
-    closed_selection: Option<Selected>,
-    /// The panel that the user has just closed.
-    closed_panel: Option<Overlay>,
+    focus: PendingFocus,
     popup: Option<Popup>,
     is_loading_lessons: bool,
-    /// Starts the next slice of grading an assignment's results.
-    grading_timer: Option<Timeout>,
-    /// Updates the address once the user has paused.
-    address_timer: Option<Timeout>,
-    /// Starts the next slice of the replays for *Why?*.
-    cause_test_timer: Option<Timeout>,
+    timers: Timers,
     /// Asks for confirmation before the tab closes, while there is work that could not be stored.
     leave_guard: Option<EventListener>,
     _listeners: Vec<EventListener>,
@@ -144,16 +168,9 @@ impl Component for Root {
             main_viewport: Viewport::default(),
             compared_viewport: Viewport::default(),
             slide: None,
-            narration: Rc::default(),
-            timeline: Timeline::default(),
-            steps: None,
-            steps_refreshed_ms: 0.0,
-            has_stale_steps: false,
+            panels: Throttled::default(),
+            steps: Throttled::default(),
             bubble: None,
-            arrangement: Arrangement::Simple(None),
-            contents: Contents::default(),
-            panels_refreshed_ms: 0.0,
-            has_stale_panels: false,
             is_cluster_only: false,
             refreshed_position: 0,
             sizes: Sizes::measure(),
@@ -165,14 +182,13 @@ impl Component for Root {
             requested_frame: None,
             last_frame_ms: None,
             is_in_frame: false,
-            pending_focus: (!history::is_framed() && !browser::is_embedded()).then_some(HEADING),
-            closed_selection: None,
-            closed_panel: None,
+            focus: PendingFocus {
+                selector: (!history::is_framed() && !browser::is_embedded()).then_some(HEADING),
+                ..PendingFocus::default()
+            },
             popup: None,
             is_loading_lessons: false,
-            grading_timer: None,
-            address_timer: None,
-            cause_test_timer: None,
+            timers: Timers::default(),
             leave_guard: None,
         };
         root.start_browser_work();
@@ -232,7 +248,7 @@ impl Component for Root {
     }
 
     fn view(&self, _: &Context<Self>) -> Html {
-        if self.pending_focus.is_some() {
+        if self.focus.selector.is_some() {
             browser::set_focus_pending(true);
         }
         let show_progress = |percent| report::progress_bar(percent, &self.callbacks.page.reform(PageMsg::CheckLogs));
@@ -248,14 +264,14 @@ impl Component for Root {
     fn rendered(&mut self, ctx: &Context<Self>, _first: bool) {
         // Moving the focus and measuring each force a layout. If the arrows have been moved first, they share one.
         self.animate(ctx, browser::now_ms());
-        if let Some(selector) = self.pending_focus.take() {
+        if let Some(selector) = self.focus.selector.take() {
             browser::focus_first(selector);
         }
         browser::set_focus_pending(false);
-        if let Some(closed_selection) = self.closed_selection.take() {
+        if let Some(closed_selection) = self.focus.closed_selection.take() {
             self.focus_deselected(closed_selection);
         }
-        if let Some(overlay) = self.closed_panel.take() {
+        if let Some(overlay) = self.focus.closed_panel.take() {
             Self::focus_opener(overlay);
         }
         // Reading sizes now would force a layout. During playback, a later frame reads them.
@@ -271,8 +287,8 @@ impl Root {
         let msg = msg.into();
         self.is_loading_lessons &= !matches!(msg, AppMsg::LessonsLoaded(_));
         // Playback leaves time to read the narration, so the model needs its length.
-        let narration_word_count =
-            word_count(&self.narration.headline.plain(&[])) + word_count(&self.narration.line().plain(&[]));
+        let narration_word_count = word_count(&self.panels.content.narration.headline.plain(&[]))
+            + word_count(&self.panels.content.narration.line().plain(&[]));
         if !self.is_in_frame {
             self.app.set_reduced_motion(self.prefers_reduced_motion());
         }
@@ -296,7 +312,7 @@ impl Root {
     fn update_history(&mut self) {
         let HistoryWork { changes, retry_ms } = self.app.take_history_work(browser::now_ms());
         changes.into_iter().for_each(history::perform);
-        self.address_timer = retry_ms.map(|delay_ms| {
+        self.timers.address = retry_ms.map(|delay_ms| {
             let send = self.callbacks.root.clone();
             #[expect(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "a short, positive delay")]
             Timeout::new(delay_ms.ceil() as u32, move || send.emit(RootMsg::AddressDue))
@@ -313,7 +329,7 @@ impl Root {
             Bridge::WithdrawRetry.send("lessons");
             spawn_local(async move { send.emit(AppMsg::LessonsLoaded(list::load().await)) });
         }
-        self.cause_test_timer = self.app.page().is_testing_causes().then(|| {
+        self.timers.cause_test = self.app.page().is_testing_causes().then(|| {
             let send = self.callbacks.page.clone();
             Timeout::new(0, move || send.emit(PageMsg::Why(WhyMsg::Continue)))
         });
@@ -321,7 +337,7 @@ impl Root {
             &place_states.practice_page,
             Some(PracticePage::Assignment(page)) if place_states.assignments.can_grade(page, &place_states.lessons)
         );
-        self.grading_timer = can_grade.then(|| {
+        self.timers.grading = can_grade.then(|| {
             let send = self.callbacks.app.clone();
             let slice_ms = if document().hidden() { HIDDEN_GRADING_SLICE_MS } else { GRADING_SLICE_MS };
             Timeout::new(0, move || send.emit(AppMsg::Assignment(AssignmentMsg::Collect(CollectMsg::Grade(slice_ms)))))

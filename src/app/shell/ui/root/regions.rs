@@ -63,7 +63,8 @@ impl Root {
         };
         let (run, on_effect) = (self.app.page().context(), &self.callbacks.effect);
         let source = self.app.page().source();
-        let table_width_rem = self.arrangement.shows(Pane::State).then(|| self.sizes.widths().table_space.width_rem);
+        let table_width_rem =
+            self.panels.content.arrangement.shows(Pane::State).then(|| self.sizes.widths().table_space.width_rem);
         let callout = run.callout.map(|callout| callout_annotation(callout, self.bubble.as_ref(), scene, layout));
         let menu = source
             .menu()
@@ -112,7 +113,7 @@ impl Root {
     }
 
     pub(super) fn step_list(&self) -> Html {
-        let Some(steps) = self.steps.clone() else { return Html::default() };
+        let Some(steps) = self.steps.content.clone() else { return Html::default() };
         let current = steps.iter().map(|step| step.position).rfind(|&position| position <= self.refreshed_position);
         let fault_positions =
             self.app.page().session().map(|session| fault_positions(session, &steps)).unwrap_or_default();
@@ -129,12 +130,12 @@ impl Root {
         let position = session.map_or(0, |session| session.position());
         let timeline = html! {
             <TimelineBar
-                timeline={self.timeline.leaders.clone()}
-                axis={self.timeline.axis.clone()}
-                scale={self.timeline.scale.clone()}
+                timeline={self.panels.content.timeline.leaders.clone()}
+                axis={self.panels.content.timeline.axis.clone()}
+                scale={self.panels.content.timeline.scale.clone()}
                 {position}
-                now_us={self.timeline.scale.place(position, now_us)}
-                branch_spans_us={self.timeline.branches.clone()}
+                now_us={self.panels.content.timeline.scale.place(position, now_us)}
+                branch_spans_us={self.panels.content.timeline.branches.clone()}
                 width={self.sizes.timeline_width}
                 rem={self.sizes.rem}
                 playhead_ref={motion.playhead()}
@@ -175,7 +176,7 @@ impl Root {
     /// The classes that select the page's grid.
     pub(super) fn layout_classes(&self) -> Classes {
         let run = self.app.page().context();
-        let arrangement_classes = match self.arrangement {
+        let arrangement_classes = match self.panels.content.arrangement {
             Arrangement::Simple(None) => "",
             Arrangement::Simple(Some(Pane::State)) => "docked",
             Arrangement::Simple(Some(Pane::Executor)) => "docked wide-dock with-queue",
@@ -191,14 +192,14 @@ impl Root {
         };
         let (page, is_embedded) = (self.app.page(), browser::is_embedded());
         // An upright page may grow with its text, unless something on it is sized to fill the screen.
-        let is_flowing = self.arrangement == Arrangement::Simple(Some(Pane::State))
+        let is_flowing = self.panels.content.arrangement == Arrangement::Simple(Some(Pane::State))
             && !is_embedded
             && !has_drawer(page)
             && run.compared_run.is_none()
-            && self.contents.inspection.as_ref().is_none_or(|inspection| !inspection.is_selected);
+            && self.panels.content.contents.inspection.as_ref().is_none_or(|inspection| !inspection.is_selected);
         // A small screen on its side has the table below the text, unless the text needs the whole height.
         let has_three_columns = run.lesson_player.course().is_some()
-            || matches!(self.arrangement, Arrangement::Tabs(_))
+            || matches!(self.panels.content.arrangement, Arrangement::Tabs(_))
             || page.preferences.is_presenting
             || !is_embedded && self.sizes.screen_rem().1 < LOW_SCREEN_REM;
         classes!(

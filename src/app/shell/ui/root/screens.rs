@@ -60,7 +60,7 @@ impl Root {
         }
         let (page, callbacks) = (self.app.page(), &self.callbacks);
         let is_protocol_view = page.view_state.is_protocol_view;
-        let inspection = self.contents.inspection.as_deref();
+        let inspection = self.panels.content.contents.inspection.as_deref();
         let is_lesson_without_task = page.lesson_player.course().is_some() && !page.lesson_player.has_task();
         let outline = outline(page.context()).filter(|_| !is_protocol_view);
         let has_two_runs = page.compared_run.is_some() && page.explanation().is_none();
@@ -103,7 +103,7 @@ impl Root {
             >
                 { self.retained_region(|| self.header()) }
                 { self.retained_region(|| {
-                    sidebar(page, &self.narration, inspection, self.bubble.is_some(), self.step_list(), callbacks)
+                    sidebar(page, &self.panels.content.narration, inspection, self.bubble.is_some(), self.step_list(), callbacks)
                 }) }
                 { self.retained_region(|| self.toolbar()) }
                 { self.cluster_view() }

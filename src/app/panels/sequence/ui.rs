@@ -204,7 +204,7 @@ fn activity_shapes(activity: &Activity, diagram: &mut Diagram<'_>, position: u64
 #[component]
 pub fn SequenceDiagram(props: &SequenceProps) -> Html {
     let sequence = &props.sequence;
-    let mut diagram = Diagram::with_markers(sequence, &props.markers, props.spacing, props.size, props.rem);
+    let mut diagram = Diagram::new(sequence, &props.markers, props.spacing, props.size, props.rem);
     let (work_shapes, work_texts) = activity_shapes(&props.activity, &mut diagram, sequence.here);
     let (element, active_node_id) = (use_node_ref(), active_node(sequence));
     // Scrolling forces a layout, so it is done only for a diagram that is taller than its panel.

@@ -94,7 +94,7 @@ impl Page {
                 self.apply_all(effects.into_iter().flatten(), environment);
             }
             PageMsg::StopRecording => {
-                self.stop_recording();
+                self.recording.is_active = false;
                 return Redraw::Nothing;
             }
             PageMsg::RecordingFinished => self.apply_all(self.recording.finish(self.notice.as_ref()), environment),

@@ -17,22 +17,10 @@ impl Page {
         self.context().walkthrough()
     }
 
-    /// Ends the recording of a video; call it when all motion has ended. Returns true, once, if the recorder has to be
-    /// stopped.
-    pub fn stop_recording(&mut self) -> bool {
-        std::mem::take(&mut self.recording.is_active)
-    }
-
     /// The parameters of the view that differ from their defaults, without the selection.
     #[must_use]
     pub fn view_parameters(&self) -> Vec<(&'static str, &'static str)> {
         view_parameters(self.context())
-    }
-
-    /// `address` with the query that restores the current view and selection.
-    #[must_use]
-    pub fn address_of_view(&self, address: &str) -> String {
-        Route { view: self.shared_view(), ..Route::default() }.to_url(address)
     }
 
     /// The URL parameters that show a recipient the same view, including the selection.

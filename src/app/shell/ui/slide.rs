@@ -36,7 +36,6 @@ impl SlideView {
             width: slide.layout.stage_width * rem,
             height: slide.layout.stage_height * rem,
             rem,
-            has_nav: false,
             has_client: true,
         });
         viewport.badges = slide.badges.clone();

@@ -38,9 +38,9 @@ impl PartialEq for StillPictureProps {
 #[component]
 pub fn StillPicture(StillPictureProps { session, size, callout }: &StillPictureProps) -> Html {
     let (width, height) = *size;
-    let area = StageArea { width, height, rem: 16.0, has_nav: false, has_client: true };
+    let area = StageArea { width, height, rem: 16.0, has_client: true };
     let (scene, at_us) = (Rc::new(scene(session)), session.playhead_us());
-    let layout = Rc::new(SceneLayout::new(&scene, &area));
+    let layout = Rc::new(SceneLayout::new(&scene, &area, &[]));
     let motion = (*use_state(Motion::default)).clone();
     let delivered_messages = &[];
     motion.prepare(&scene, &layout, &MessageDetails::default(), at_us, delivered_messages);

@@ -20,8 +20,6 @@ pub struct PendingItem {
     pub at_us: u64,
     /// A one-line description.
     pub text: String,
-    /// Whether it is a delivery, which can be dropped.
-    pub is_delivery: bool,
     /// Why the event has no due time: the message is held, or its node is paused.
     pub wait_reason: Option<&'static str>,
 }
@@ -115,7 +113,6 @@ pub fn pending(session: &Session, limit: usize) -> (Vec<PendingItem>, usize) {
             key: event.name.to_string(),
             at_us: event.at_us,
             text: event_text(session, sim, &event.name, summary.as_ref()),
-            is_delivery: summary.is_some(),
             wait_reason: (event.at_us == NEVER).then(|| language().delivery_status(is_held)),
         }
     });

@@ -25,13 +25,6 @@ pub struct Mirror {
     history: Vec<TraceEvent>,
 }
 
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Comparison {
-    pub executors: Executors,
-    /// Whether the modes reached different states, as they can after tasks were reordered or cancelled by hand.
-    pub has_diverged: bool,
-}
-
 /// Advances the mirror through a step of the original run, and appends to `trace`. A
 /// `task_limit` above 0 stops after that many of the event's tasks.
 fn mirror_step(sim: &mut Sim, step: &[TraceEvent], task_limit: u32, trace: &mut Vec<TraceEvent>) {
@@ -97,13 +90,8 @@ impl Mirror {
         }
     }
 
-    /// The other mode at the session's current event; `None` beyond [`EVENTS_MAX`].
-    pub fn compare(&mut self, session: &Session) -> Option<Comparison> {
-        let (snapshot, has_diverged) = self.catch_up(session)?;
-        Some(Comparison { executors: Executors::of(snapshot), has_diverged })
-    }
-
-    /// Advances the mirror to the session's current event. Returns its executors in full, and whether it has diverged.
+    /// Advances the mirror to the session's current event. Returns its executors, and whether the modes have reached
+    /// different states, as they can after tasks were reordered or cancelled by hand. `None` beyond [`EVENTS_MAX`].
     pub(crate) fn catch_up(&mut self, session: &Session) -> Option<(ExecutorSnapshot, bool)> {
         // `begun` is the number of the current event, even if that is unfinished.
         if session.begun() > EVENTS_MAX {

@@ -19,8 +19,6 @@ pub struct Task {
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Queues {
-    /// The tasks that have run in the current event, in order. The last one is the current task.
-    pub ran: Vec<Task>,
     pub ready: Vec<Task>,
     pub scheduled: Vec<Task>,
     /// The tasks that were waiting before the current event, and were removed without running.
@@ -35,7 +33,7 @@ pub struct Queues {
 pub(crate) struct NodeExecutor {
     pub id: ReplicaId,
     pub name: String,
-    /// For a stopped executor, `ran` ends with its last task, and `cancelled` has the tasks that it dropped.
+    /// For a stopped executor, `cancelled` has the tasks that it dropped.
     pub queues: Queues,
     /// The kind of each task that is waiting or was just cancelled, by its number.
     pub kinds: BTreeMap<u64, TaskKind>,
@@ -126,13 +124,13 @@ impl QueueReader<'_> {
         let cancelled =
             self.queued_before(id).filter(|&(_, number, _)| is_gone(number)).map(|task| self.task(task)).collect();
         let (_, count) = client.executor().counters();
-        Some(Queues { ran, ready, scheduled, cancelled, count, idle: client.empty_polls() })
+        Some(Queues { ready, scheduled, cancelled, count, idle: client.empty_polls() })
     }
 
     fn stopped_queues(&self, id: ReplicaId) -> Option<Queues> {
         let (stopped_executor, mut ran) = (self.sim.stopped_executor(id)?, self.tasks_run(id));
         if ran.is_empty() {
-            // The node stopped in an earlier event. Its last task is shown, with 0 in place of a deadline.
+            // The node stopped in an earlier event. Its last task has run too.
             ran.extend(stopped_executor.last.map(|task| self.task((0, task.number, task.kind))));
         }
         // A shutdown cancels its timers before the executor stops, so they have neither run nor been dropped.
@@ -143,7 +141,7 @@ impl QueueReader<'_> {
         let cancelled_earlier = self.queued_before(id).filter(was_cancelled_earlier);
         let cancelled =
             cancelled_earlier.chain(stopped_executor.dropped.iter().copied()).map(|task| self.task(task)).collect();
-        Some(Queues { ran, cancelled, count: stopped_executor.count, idle: stopped_executor.idle, ..Queues::default() })
+        Some(Queues { cancelled, count: stopped_executor.count, idle: stopped_executor.idle, ..Queues::default() })
     }
 
     fn node(&self, id: ReplicaId) -> NodeExecutor {
@@ -176,33 +174,5 @@ impl ExecutorSnapshot {
         let reader = QueueReader { session, sim, sim_before, trace, now_us };
         let nodes = sim.ids().map(|id| reader.node(id)).collect();
         Self { mode: sim.settings().client.mode, now_us, nodes, trace: trace.to_vec(), history: Vec::new() }
-    }
-}
-
-/// The executors of the running nodes.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Executors {
-    pub form: ExecutorMode,
-    /// Each node with its name; a node that is down has no executor.
-    pub nodes: Vec<(ReplicaId, String, Option<Queues>)>,
-}
-
-impl Executors {
-    /// The executors of `sim`, whose last event started from `sim_before` and left `trace`.
-    #[must_use]
-    pub fn new(session: &Session, sim: &Sim, sim_before: Option<&Sim>, trace: &[TraceEvent]) -> Self {
-        Self::of(ExecutorSnapshot::new(session, sim, sim_before, trace))
-    }
-
-    pub(crate) fn of(snapshot: ExecutorSnapshot) -> Self {
-        let node =
-            |executor: NodeExecutor| (executor.id, executor.name, (!executor.is_stopped).then_some(executor.queues));
-        Self { form: snapshot.mode, nodes: snapshot.nodes.into_iter().map(node).collect() }
-    }
-
-    /// The number of tasks that the running nodes have run.
-    #[must_use]
-    pub fn count(&self) -> u64 {
-        self.nodes.iter().filter_map(|(.., queues)| queues.as_ref()).map(|queues| queues.count).sum()
     }
 }

@@ -7,22 +7,9 @@ use crate::app::common::view::rpc::MessageId;
 use crate::session::Session;
 use crate::sim::{TraceEvent, TraceEventKind};
 
-/// The role of a message in a causal chain.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Part {
-    /// The selected message itself.
-    Pinned,
-    /// A message that led to it.
-    Cause,
-    /// A message that followed from it.
-    Consequence,
-}
-
 /// The causal chain of one message.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Thread {
-    /// The selected message.
-    pub pinned: Option<MessageId>,
     /// The messages that led to it, the nearest first.
     pub causes: Vec<MessageId>,
     /// The messages that followed from it, in order.
@@ -56,7 +43,7 @@ impl Thread {
     #[must_use]
     pub fn of(session: &Session, selected_message: MessageId) -> Self {
         let position = session.begun();
-        let mut causal_chain = Self { pinned: Some(selected_message), ..Self::default() };
+        let mut causal_chain = Self::default();
         // Backwards: find the input that sent the message, and continue with that input if it is a delivery.
         let mut earliest_message = selected_message;
         for (step, trace) in session.traces().rev().filter(|&(step, _)| step <= position) {
@@ -81,19 +68,5 @@ impl Thread {
             }
         }
         causal_chain
-    }
-
-    /// The role of a message in this chain; `None` if it is not part of it.
-    #[must_use]
-    pub fn part(&self, message_id: MessageId) -> Option<Part> {
-        if self.pinned == Some(message_id) {
-            Some(Part::Pinned)
-        } else if self.causes.contains(&message_id) {
-            Some(Part::Cause)
-        } else if self.consequences.contains(&message_id) {
-            Some(Part::Consequence)
-        } else {
-            None
-        }
     }
 }

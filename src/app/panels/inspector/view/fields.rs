@@ -141,8 +141,6 @@ pub fn peers(sim: &Sim, leader: ReplicaId) -> Vec<PeerLine> {
 pub struct MessageView {
     /// A one-line description.
     pub line: String,
-    /// Whether it is a response that rejects a request.
-    pub is_refusal: bool,
     pub rows: Vec<Row>,
 }
 
@@ -165,7 +163,6 @@ pub fn message(session: &Session, delivery: &EventName) -> Option<MessageView> {
         // The network lost the message at once, so it was never in flight.
         Some(MessageView {
             line: wording::plain(session, &language().pending(delivery, Some(&summary))),
-            is_refusal: summary.verdict == Verdict::Refused,
             rows: vec![
                 simulator_row(Field::Fate, language().lost_text()),
                 simulator_row(Field::Name, delivery.to_string()),
@@ -216,6 +213,5 @@ pub fn in_flight_in(language: Phrases, session: &Session, sim: &Sim, delivery: &
         ],
     };
     rows.push(row(phrases.field(Field::Name), delivery.to_string()));
-    let is_refusal = summary.verdict == Verdict::Refused;
-    Some(MessageView { line: wording::plain(session, &phrases.pending(delivery, Some(&summary))), is_refusal, rows })
+    Some(MessageView { line: wording::plain(session, &phrases.pending(delivery, Some(&summary))), rows })
 }

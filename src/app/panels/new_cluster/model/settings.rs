@@ -274,15 +274,6 @@ fn last_nodes(replicas: u8, count: u32) -> ReplicaSet {
     ReplicaSet::first(replicas).without(ReplicaSet::first(replicas - count))
 }
 
-/// The path of the file with a stored run for each rule that can be disabled.
-#[must_use]
-pub const fn counterexamples_path(family: Family) -> &'static str {
-    match family {
-        Family::KRaft => "lessons/rules/kraft.json",
-        Family::Classic => "lessons/rules/raft.json",
-    }
-}
-
 /// The largest cluster the form offers.
 const NODES_MAX: u8 = 25;
 

@@ -58,9 +58,6 @@ pub struct Contents {
     pub sequence: Option<Rc<Sequence>>,
     /// The busy time and the waiting timers in that diagram.
     pub activity: Rc<Activity>,
-    /// The executors in the run's own mode and, while modes are compared, in the other. The text warns if the
-    /// comparison has diverged or is unavailable.
-    pub executors: Option<Rc<(Vec<ExecutorSnapshot>, Option<String>)>>,
     pub executor_picture: Option<Rc<Picture>>,
     /// How the election can end. Also `None` if that would reveal an answer.
     pub outcomes: Option<Cards>,
@@ -153,8 +150,7 @@ impl Contents {
             && !is_playing
             && !has_executors
             && (!has_chapter_text || run.protocol_view.pane == Pane::Rules);
-        let executors =
-            has_executors.then(|| Rc::new(mode_comparison.executors(session, sim_before, is_visible(Pane::Modes))));
+        let executors = has_executors.then(|| mode_comparison.executors(session, sim_before, is_visible(Pane::Modes)));
         Self {
             inspection: Inspection::of(run, last_event.as_ref().filter(|_| lists_rules)).map(Rc::new),
             previews: listed_events
@@ -178,9 +174,8 @@ impl Contents {
             activity: Rc::new(sequence.as_ref().map(|sequence| Activity::of(session, sequence)).unwrap_or_default()),
             sequence,
             executor_picture: executors
-                .as_deref()
+                .as_ref()
                 .map(|executors| Rc::new(executor_picture(run, session, executors, is_visible(Pane::Modes)))),
-            executors,
             outcomes: shows_forecast(Pane::Election)
                 .then(|| cards(session, &outcomes(session), sampling.shares(session))),
             forecasts: (shows_forecast(Pane::Entries) && !is_playing).then(|| entry_forecasts(session)),

@@ -78,20 +78,10 @@ fn columns(sequence: &Sequence, spacing: Spacing, first_x: f64, width: f64, gap_
 }
 
 impl<'a> Diagram<'a> {
-    /// Lays out a sequence. With many nodes the result is higher than `size`.
-    #[must_use]
-    pub fn new(sequence: &'a Sequence, spacing: Spacing, size: Point, rem: f64) -> Self {
-        Self::with_markers(sequence, &[], spacing, size, rem)
-    }
-
+    /// Lays out a sequence. With many nodes the result is higher than the given size.
+    ///
     /// A diagram with markers has few events, so it spreads them out and uses larger text if it can.
-    pub(crate) fn with_markers(
-        sequence: &'a Sequence,
-        markers: &[Marker],
-        spacing: Spacing,
-        (width, height): Point,
-        rem: f64,
-    ) -> Self {
+    pub fn new(sequence: &'a Sequence, markers: &[Marker], spacing: Spacing, (width, height): Point, rem: f64) -> Self {
         let font_size = if markers.is_empty() || width < 40.0 * rem { 0.75 * rem } else { 0.9 * rem };
         let ([left_margin, right_margin], gap_max) =
             if markers.is_empty() { ([2.6 * rem, 4.0 * rem], 6.5 * rem) } else { ([width / 12.0; 2], 14.0 * rem) };

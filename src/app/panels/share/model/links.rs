@@ -1,52 +1,27 @@
 //! Builds the URLs that the *Share* panel offers for a run or a lesson, and the `iframe` code that embeds them.
 
 use crate::app::common::model::route::{BEAT, LessonLink, Route, Subject, UNTIL};
-use crate::app::common::view::wording::{self, PRODUCT, language};
-use crate::app::stage::run::model::view_state::QuestionDraft;
+use crate::app::common::view::wording;
+use crate::app::common::view::wording::{PRODUCT, language};
 use crate::label;
 use crate::lesson::{Course, LessonStart};
 use crate::scenario::{Chapter, Run, plain};
 use crate::session::Session;
 use html_escape::encode_quoted_attribute;
 
-/// The maximum number of choices in a question.
-const CHOICES_MAX: usize = 4;
 /// The width and the height of an embedded run and of an embedded lesson, in pixels.
 pub(crate) const RUN_EMBED_SIZE: (u32, u32) = (640, 460);
 pub(crate) const LESSON_EMBED_SIZE: (u32, u32) = (900, 560);
 
-/// The question for the recipient of a link, as a chapter at `position`. The choices are sorted, so that their order
-/// does not reveal the correct one.
-pub(crate) fn question_chapter(position: u64, question_draft: &QuestionDraft) -> Option<Chapter> {
-    let correct_answer = question_draft.right.trim();
-    let answers = [correct_answer]
-        .into_iter()
-        .chain(question_draft.others.lines())
-        .map(str::trim)
-        .filter(|answer| !answer.is_empty());
-    let mut choices: Vec<String> = Vec::new();
-    for answer in answers.take(CHOICES_MAX) {
-        if let Err(index) = choices.binary_search_by(|choice| choice.as_str().cmp(answer)) {
-            choices.insert(index, answer.to_owned());
-        }
-    }
-    // A single choice is no choice, so the question is asked without any.
-    if choices.len() == 1 {
-        choices.clear();
-    }
-    let text = match question_draft.text.trim() {
-        "" if choices.is_empty() => return None,
-        "" => label!("share-what-happens-next"),
-        text => text.to_owned(),
-    };
-    let correct_index =
-        choices.iter().position(|choice| choice == correct_answer).and_then(|index| u8::try_from(index).ok());
-    Some(Chapter { position, text, choices, right: correct_index })
+/// The question for the recipient of a link, as a chapter at `position`. `None` if the sender has typed none.
+pub(crate) fn question_chapter(position: u64, question: &str) -> Option<Chapter> {
+    let text = question.trim();
+    (!text.is_empty()).then(|| Chapter { position, text: text.to_owned(), choices: Vec::new(), right: None })
 }
 
 /// Adds the question that the sender has typed to a run. If the run came with a question at another position, that one
 /// is dropped, unless `is_answering` says that its answer is being played.
-pub(super) fn with_question(mut run: Run, question_draft: &QuestionDraft, is_answering: bool) -> Run {
+pub(super) fn with_question(mut run: Run, question_draft: &str, is_answering: bool) -> Run {
     if matches!(run.chapters.as_slice(), [question] if question.position != run.position && !is_answering) {
         run.chapters.clear();
     }
@@ -54,14 +29,6 @@ pub(super) fn with_question(mut run: Run, question_draft: &QuestionDraft, is_ans
         run.chapters = vec![question];
     }
     run
-}
-
-/// The links to this moment of a run and to its start, with a question for the recipient. `address` is that of the
-/// page.
-#[must_use]
-pub fn links(session: &Session, address: &str, question_draft: &QuestionDraft) -> [String; 2] {
-    [session.run(), session.run().rewound()]
-        .map(|run| changed_url(address, |route| route.fragment = with_question(run, question_draft, false).to_link()))
 }
 
 /// The texts that can be copied for a lesson: the link to its chapter, the same link with hidden answers for a class,
@@ -76,7 +43,8 @@ pub fn lesson(course: &Course, session: &Session, address: &str) -> [String; 3] 
             Some((index + 1, wording::plain(session, &answer_text)))
         })
         .collect();
-    let [run_link, _] = links(session, address, &QuestionDraft::default());
+    let run = with_question(session.run(), "", /* is_answering */ false);
+    let run_link = changed_url(address, |route| route.fragment = run.to_link());
     let mut result_text =
         format!("{} {run_link}", language().lesson_result(course.title(), variant_number, &student_answers));
     if let Some([hints, solutions]) = course.help().map(|help| help.counts()).filter(|&counts| counts != [0, 0]) {
@@ -104,18 +72,6 @@ fn changed_url(address: &str, change: impl FnOnce(&mut Route)) -> String {
     let mut route = Route { subject, ..Route::parse(address) };
     change(&mut route);
     route.to_url(address.split(['?', '#']).next().unwrap_or_default())
-}
-
-/// The HTML that embeds the run, at its current position, in another page.
-#[must_use]
-pub fn embed_run(session: &Session, address: &str) -> String {
-    embed_code(&session.base().title, &session.run().to_link(), address, RUN_EMBED_SIZE)
-}
-
-/// The `iframe` for a URL fragment.
-#[must_use]
-pub fn embed_code(title: &str, fragment: &str, address: &str, (width, height): (u32, u32)) -> String {
-    iframe(title, &changed_url(address, |route| fragment.clone_into(&mut route.fragment)), (width, height))
 }
 
 /// The HTML that embeds a shared route in another page. An embed is too small for the protocol view.
@@ -147,31 +103,9 @@ mod tests {
     use super::*;
 
     #[test]
-    fn answers_are_sorted_and_the_right_one_is_known() {
-        let ask = |text: &str, correct_answer: &str, others: &str| {
-            let question_draft =
-                QuestionDraft { text: text.into(), right: correct_answer.into(), others: others.into() };
-            question_chapter(7, &question_draft).map(|chapter| (chapter.text, chapter.choices.join("|"), chapter.right))
-        };
-        let text = || "What happens to x = 1?".to_owned();
-        let (correct_answer, wrong_answers) = ("lost, as it must be", " it stays \n\nit is copied\n");
-        let sorted_choices = "it is copied|it stays|lost, as it must be".to_owned();
-        assert_eq!(ask(&text(), correct_answer, wrong_answers), Some((text(), sorted_choices.clone(), Some(2))));
-        assert_eq!(
-            ask(&text(), "", &format!("{correct_answer}\n{wrong_answers}")),
-            Some((text(), sorted_choices, None))
-        );
-        // A question needs at least two distinct choices.
-        assert_eq!(ask(&text(), correct_answer, correct_answer), Some((text(), String::new(), None)));
-        assert_eq!(ask("", "yes", "no"), Some((label!("share-what-happens-next"), "no|yes".to_owned(), Some(1))));
-        assert_eq!(ask(" ", "yes", ""), None);
-    }
-
-    #[test]
     fn a_title_cannot_leave_its_attribute() {
-        let mut session = Session::newcomer();
-        session.set_title("\"><script>'&".to_owned());
-        let code = embed_run(&session, "https://example.org/a?b&c");
+        let route = Route { fragment: Run::newcomer().to_link(), ..Route::parse("?b&c") };
+        let code = embed_route("\"><script>'&", &route, "https://example.org/a", RUN_EMBED_SIZE);
         assert!(code.contains("title=\"&quot;&gt;&lt;script&gt;&#x27;&amp;\""), "{code}");
         assert!(code.contains("src=\"https://example.org/a?b&amp;c&amp;embed#"), "{code}");
     }

@@ -2,7 +2,8 @@
 //!
 //! [`panel`] shares a run, a lesson or a walkthrough, and [`table_panel`] shares the table of the state editor.
 
-use super::downloads::{self, Format};
+use super::downloads;
+use super::downloads::Format;
 use super::link::link_controls;
 use crate::app::common::model::fields::format_number;
 use crate::app::common::model::route::{Route, Subject};
@@ -20,7 +21,7 @@ use crate::app::panels::share::model::links;
 use crate::app::panels::share::model::targets::{ENDING_FIELD, Sharing, TARGET_FIELD, Target};
 use crate::app::panels::state_editor::view::summary;
 use crate::app::stage::run::model::effect::Effect;
-use crate::app::stage::run::model::view_state::{Overlay, QuestionDraft, ViewMsg};
+use crate::app::stage::run::model::view_state::{Overlay, ViewMsg};
 use crate::app::stage::run::ui::{PanelContext, close_panel_button};
 use crate::label;
 use crate::lesson::walkthrough::Walkthrough;
@@ -416,14 +417,14 @@ pub fn panel(
         Some(course) => links::embed_route(course.title(), &sharing.route, &address, links::LESSON_EMBED_SIZE),
         None => links::embed_route(&session.base().title, &sharing.route, &address, links::RUN_EMBED_SIZE),
     };
-    let set_note = |text| Effect::View(ViewMsg::Ask(QuestionDraft { text, ..QuestionDraft::default() }));
+    let set_note = |text| Effect::View(ViewMsg::Ask(text));
     html! {
         <Share
             {sharing}
             {walkthrough}
             {classroom_texts}
             {embed_code}
-            note={run.view_state.question_draft.text.clone()}
+            note={run.view_state.question_draft.clone()}
             title={session.base().title.clone()}
             now_us={session.playhead_us()}
             {on_open_editor}

@@ -28,7 +28,6 @@ pub struct Editor {
     pub table: Table,
     pub settings: Draft,
     pub pasted: String,
-    pub paste_error: Option<Problem>,
     /// The problems in the table, and the run that starts from it, if one can.
     pub outcome: Outcome,
 }
@@ -49,7 +48,6 @@ impl Editor {
             table: document.table.clone(),
             settings: document.settings_form(),
             pasted: document.pasted.clone(),
-            paste_error: paste_status.reading.as_ref().and_then(|reading| Some(reading.rows.as_ref().err()?.problem())),
             outcome,
         }
     }

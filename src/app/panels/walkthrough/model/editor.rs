@@ -86,17 +86,6 @@ impl Author {
         author
     }
 
-    #[must_use]
-    pub const fn can_undo(&self) -> bool {
-        self.stored_draft.can(Direction::Undo)
-    }
-
-    /// The other stored drafts, by id.
-    #[must_use]
-    pub fn others(&self, environment: &dyn PageEnvironment) -> Vec<(u64, Walkthrough)> {
-        self.stored_draft.others(environment)
-    }
-
     /// Selects a step. An index beyond the end selects the last one.
     pub(crate) fn select(&mut self, step_index: usize) {
         self.selected = step_index.min(self.draft.steps.len().saturating_sub(1));

@@ -54,7 +54,7 @@ impl Author {
             AuthorMsg::Add => {
                 effects = self.open_editor(run);
                 // A question that was typed in *Share* becomes the first step's.
-                let note = if step_count == 0 { run.view_state.question_draft.text.clone() } else { String::new() };
+                let note = if step_count == 0 { run.view_state.question_draft.clone() } else { String::new() };
                 if let Some(step) = capture_step(run, &mut effects) {
                     effects.extend(self.insert_step(Step { note, ..step }, &mut draft, lessons).err());
                 }

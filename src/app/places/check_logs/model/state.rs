@@ -379,12 +379,6 @@ impl ImportedLogs {
         lines.map(|(line, _)| (replay.trace.events.iter().position(|event| event.line == line), line)).collect()
     }
 
-    /// The [matches](Self::matches) that are events.
-    #[must_use]
-    pub fn found(&self) -> Vec<(usize, u32)> {
-        self.matches().into_iter().filter_map(|(event, line)| Some((event?, line))).collect()
-    }
-
     /// Whether the lines up to the current one show the log of any node.
     pub(crate) fn has_logs(&self) -> bool {
         self.replay.as_deref().is_ok_and(crate::app::places::check_logs::view::table::has_logs)

@@ -8,7 +8,7 @@ use super::names::full_name;
 use crate::app::common::view::rpc::Rpc;
 use crate::app::common::view::wording::language;
 use crate::app::stage::cluster::view::messages::{Flight, MessageStyle};
-use crate::app::stage::cluster::view::scene::{LogStrip, Node, Scene};
+use crate::app::stage::cluster::view::scene::{Node, Scene};
 use crate::app::stage::narration::view::summary::Narration;
 use crate::app::stage::timeline::view::leader_timeline::{Campaign, LeaderPeriod, LeaderTimeline};
 use crate::explain::Headline;
@@ -153,7 +153,6 @@ pub fn scene(replay: &Replay) -> Scene {
             votes: has_votes.then(|| {
                 (inferred_node.granted.len() + u32::from(!inferred_node.granted.contains(id)), voters.len() / 2 + 1)
             }),
-            log: LogStrip::default(),
         })
     };
     let mut nodes: Vec<Rc<Node>> = joined_nodes(replay).map(node).collect();
@@ -168,7 +167,6 @@ pub fn scene(replay: &Replay) -> Scene {
             .collect(),
         groups: Vec::new(),
         links: Vec::new(),
-        lists: Vec::new(),
         client: None,
         changed_rules_notice: String::new(),
     }

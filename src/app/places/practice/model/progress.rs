@@ -75,11 +75,6 @@ pub struct Progress {
 }
 
 impl Progress {
-    /// Counts an answer under the rule that the problem with this seed is about.
-    pub fn record(&mut self, kind: Kind, seed: u64, is_correct: bool, environment: &mut dyn PageEnvironment) {
-        self.record_under_rules(kind, seed, is_correct, &[kind.case(seed).rule()], environment);
-    }
-
     /// Records a wrong answer under the rules behind its wrong fields, and a correct one under the problem's deciding
     /// rule. Correctly adopting a higher term also counts as a review of that rule.
     pub fn record_answer(
@@ -102,7 +97,7 @@ impl Progress {
 
     /// Stores an answer, unless its seed has just been counted, and retries any answers that could not be saved. An
     /// unreadable entry is never overwritten.
-    fn record_under_rules(
+    pub fn record_under_rules(
         &mut self,
         kind: Kind,
         seed: u64,

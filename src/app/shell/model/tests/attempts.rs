@@ -12,7 +12,6 @@ use crate::app::shell::model::places::Place;
 use crate::app::stage::chapter::model::card::card;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::lesson_player::{ChallengeMsg, LessonMsg};
-use crate::app::stage::run::model::view_state::QuestionDraft;
 use crate::app::stage::saved_runs::model::current::RunsMsg;
 use crate::app::stage::saved_runs::model::store;
 
@@ -131,7 +130,7 @@ fn retrying_discards_the_stored_attempt() {
 
 #[test]
 fn a_goal_keeps_its_note_and_its_attempt() {
-    let note = QuestionDraft { text: "Use at most three crashes".into(), ..QuestionDraft::default() };
+    let note = "Use at most three crashes".into();
     let [link, _] = links(BrowserTab::sandbox().page().session().unwrap(), "?goal=no-majority", &note);
     let mut tab = BrowserTab::open(&link);
     tab.crash(1);

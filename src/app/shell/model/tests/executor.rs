@@ -145,7 +145,7 @@ fn the_address_keeps_the_node_whose_tasks_are_listed() {
         let event = tab.page().session().unwrap().sim().campaign(ReplicaId(0)).unwrap();
         tab.send(Effect::perform([Command::RunNow { event }]));
         tab.send(Effect::ShowTasks(node));
-        let shared_address = format!("{}#{}", tab.page().address_of_view(""), tab.moment());
+        let shared_address = tab.shared();
         assert_eq!(shared_address.contains("tasks="), node != ReplicaId(0));
         assert_eq!(BrowserTab::open(&shared_address).page().protocol_view.task_node, Some(node));
         tab.reload();

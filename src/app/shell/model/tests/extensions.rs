@@ -105,7 +105,8 @@ fn the_protocol_view_follows_a_run_with_extensions_in_both_executor_modes() {
         let mut mirror = Mirror::new(&session);
         for step in 0..=session.position() {
             session.seek(step);
-            assert!(!mirror.compare(&session).unwrap().has_diverged, "{family:?}, step {step}");
+            let (_, has_diverged) = mirror.catch_up(&session).unwrap();
+            assert!(!has_diverged, "{family:?}, step {step}");
             tab.page.runs.session_mut().unwrap().seek(step);
             assert!(tab.all_panels().sequence.is_some());
         }
@@ -126,7 +127,7 @@ fn every_event_of_a_run_with_slow_disks_is_listed_and_described() {
                 assert!(!item.text.is_empty(), "{family:?}, step {step}: {item:?}");
                 ends += u32::from(item.text.contains("end of syncing its disk"));
             }
-            assert!(mirror.compare(&session).is_some());
+            assert!(mirror.catch_up(&session).is_some());
             tab.page.runs.session_mut().unwrap().seek(step);
             assert!(tab.all_panels().sequence.is_some());
         }

@@ -27,7 +27,7 @@ use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::model::places::Place;
 use crate::app::stage::cluster::model::actions::Selected;
 use crate::app::stage::run::model::effect::Effect;
-use crate::app::stage::run::model::view_state::{Overlay, QuestionDraft, ViewMsg};
+use crate::app::stage::run::model::view_state::{Overlay, ViewMsg};
 use crate::app::stage::saved_runs::model::current::RunsMsg;
 use crate::practice::Field;
 use crate::scenario::Run;
@@ -78,8 +78,8 @@ fn forms() -> Vec<Case> {
         ),
         (
             vec![show(Overlay::Share)],
-            |text| Effect::View(ViewMsg::Ask(QuestionDraft { text, ..QuestionDraft::default() })).into(),
-            |app| app.page().view_state.question_draft.text.clone(),
+            |text| Effect::View(ViewMsg::Ask(text)).into(),
+            |app| app.page().view_state.question_draft.clone(),
         ),
         (
             vec![Effect::View(ViewMsg::ToggleProtocolView).into()],

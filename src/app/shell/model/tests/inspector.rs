@@ -4,16 +4,16 @@ use super::Visit;
 use crate::app::common::view::flights::triggering_event;
 use crate::app::panels::inspector::model::card::Inspection;
 use crate::app::panels::inspector::view::event::EventStatus;
-use crate::app::panels::share::model::links::links;
 use crate::app::shell::model::message::PageMsg;
 use crate::app::stage::cluster::model::actions::{ClusterAction, Selected};
 use crate::app::stage::cluster::view::badges::badges;
 use crate::app::stage::playback::model::player::PlaybackMsg;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::toolbar::{NodeTool, ToolbarMsg};
-use crate::app::stage::run::model::view_state::{QuestionDraft, ViewMsg};
+use crate::app::stage::run::model::view_state::ViewMsg;
 use crate::lesson::challenge::Tool as Kind;
 use crate::raft::{Family, ReplicaId};
+use crate::scenario::Chapter;
 
 impl Visit {
     fn inspection(&self) -> Inspection {
@@ -174,10 +174,11 @@ fn a_timer_has_the_same_card() {
 
 #[test]
 fn a_question_leaves_the_values_and_hides_the_effect() {
-    let question_draft =
-        QuestionDraft { text: "Does node 3 grant it?".into(), right: "no".into(), others: "yes".into() };
-    let [link, _] = links(two_candidates().page.session().unwrap(), "", &question_draft);
-    let mut visit = Visit::new(link.split_once('#').unwrap().1);
+    let mut run = two_candidates().session().run();
+    let choices = ["no", "yes"].map(String::from).into();
+    run.chapters =
+        vec![Chapter { position: run.position, text: "Does node 3 grant it?".into(), choices, right: Some(0) }];
+    let mut visit = Visit::new(&run.to_link());
     visit.inspect(2, 3);
     assert_eq!(visit.rows(), ["term: 1 | 1", "vote: for 2 | voted for 1", "last entry: none | none"]);
     assert!(visit.inspection().event.unwrap().reaction.is_none());

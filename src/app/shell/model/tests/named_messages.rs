@@ -21,16 +21,16 @@ use crate::seeds::sample;
 use crate::sim::{Command, client_number};
 
 /// The cluster view of a lesson at 1366x650.
-const LAPTOP: StageArea = StageArea { width: 501.0, height: 496.0, rem: 16.0, has_nav: false, has_client: true };
+const LAPTOP: StageArea = StageArea { width: 501.0, height: 496.0, rem: 16.0, has_client: true };
 const LAPTOP_IN_STORY: StageArea = StageArea { width: 592.0, height: 598.0, ..LAPTOP };
 
 pub fn picture(page: &Page) -> (SceneLayout, Arrows) {
     let (scene, source) = (page.scene.as_ref().unwrap(), page.source());
     let area = if page.context().story().is_some() { LAPTOP_IN_STORY } else { LAPTOP };
-    let mut layout = SceneLayout::with_clients(scene, &area, &source.clients());
+    let mut layout = SceneLayout::new(scene, &area, &source.clients());
     layout.nodes = layout.lay_out_nodes(scene, &page.context().with_lesson_notes(source.badges(Side::Main)));
     let (details, at_us) = (message_details(page, None), page.playhead_us().unwrap());
-    let arrows = Arrows::with_details(scene, &layout, &details, at_us, &Arrows::default());
+    let arrows = Arrows::new(scene, &layout, &details, at_us, &Arrows::default());
     (layout, arrows)
 }
 

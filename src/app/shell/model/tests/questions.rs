@@ -10,7 +10,7 @@ use crate::app::stage::narration::model::{answered_results, narrate};
 use crate::app::stage::playback::model::player::{Pace, PlaybackMsg};
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::lesson_player::LessonMsg;
-use crate::app::stage::run::model::view_state::{Overlay, QuestionDraft, ViewMsg};
+use crate::app::stage::run::model::view_state::{Overlay, ViewMsg};
 use crate::milestone::{Campaign, Milestone};
 use crate::raft::{Family, Log, Payload, ReplicaId, RoleKind};
 use crate::scenario::Run;
@@ -45,7 +45,7 @@ fn shown_answer(tab: &BrowserTab) -> AnswerPreview {
 
 pub(super) fn ask(tab: &mut BrowserTab) {
     tab.send(Effect::Show(Overlay::Share));
-    tab.send(Effect::View(ViewMsg::Ask(QuestionDraft { text: "What happens?".into(), ..QuestionDraft::default() })));
+    tab.send(Effect::View(ViewMsg::Ask("What happens?".into())));
 }
 
 #[test]

@@ -10,7 +10,7 @@ use crate::app::stage::run::model::comparison::ComparisonTarget;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::lesson_player::LessonMsg;
 use crate::app::stage::run::model::toolbar::{NodeTool, ToolbarMsg};
-use crate::app::stage::run::model::view_state::{Overlay, QuestionDraft, ViewMsg};
+use crate::app::stage::run::model::view_state::{Overlay, ViewMsg};
 use crate::raft::{Family, ReplicaId};
 use crate::seeds::seeds;
 
@@ -103,7 +103,7 @@ fn assert_screen(tab: &mut BrowserTab, expected: &[(&str, String)], case: &str) 
 
 fn share(tab: &mut BrowserTab, note: &str) -> String {
     tab.send(Effect::Show(Overlay::Share));
-    tab.send(Effect::View(ViewMsg::Ask(QuestionDraft { text: note.to_owned(), ..QuestionDraft::default() })));
+    tab.send(Effect::View(ViewMsg::Ask(note.to_owned())));
     tab.shared()
 }
 

@@ -177,7 +177,7 @@ fn the_view_is_shared_and_restored_and_an_invalid_node_is_named() {
     tab.follow("?lesson=timing&node=1");
     assert_eq!(tab.page().context().viewer(), Some(ReplicaId(0)));
     tab.go(Place::Sandbox);
-    assert_eq!(tab.page().address_of_view(""), "?node=3");
+    assert_eq!(tab.shared().split('#').next(), Some("?node=3"));
     for value in ["0", "6", "x"] {
         let tab = BrowserTab::open(&format!("?node={value}#{}", run_link(1)));
         assert!(

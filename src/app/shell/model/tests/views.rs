@@ -3,7 +3,7 @@
 use crate::app::common::view::message_filter::{EventFilter, TrafficKinds};
 use crate::app::panels::analysis::view::{Costs, costs};
 use crate::app::panels::events::view::history::events;
-use crate::app::panels::inspector::view::causes::{Part, Thread};
+use crate::app::panels::inspector::view::causes::Thread;
 use crate::app::panels::inspector::view::fields;
 use crate::app::panels::share::view::lines;
 use crate::app::stage::cluster::view::layout::SceneLayout;
@@ -45,12 +45,10 @@ fn session(replicas: u8, seed: u64) -> Session {
 
 #[test]
 fn nodes_do_not_overlap_or_leave_the_view_in_a_cluster_of_any_size() {
-    let grounds = [(936.0, 632.0, true), (390.0, 516.0, false), (320.0, 240.0, false), (480.0, 272.0, false)];
-    for ((width, height, has_nav), count) in
-        grounds.into_iter().flat_map(|ground| (1..=25).map(move |count| (ground, count)))
-    {
-        let area = StageArea { width, height, rem: 16.0, has_nav, has_client: true };
-        let layout = SceneLayout::new(&scene(&session(count, 1)), &area);
+    let grounds = [(936.0, 632.0), (390.0, 516.0), (320.0, 240.0), (480.0, 272.0)];
+    for ((width, height), count) in grounds.into_iter().flat_map(|ground| (1..=25).map(move |count| (ground, count))) {
+        let area = StageArea { width, height, rem: 16.0, has_client: true };
+        let layout = SceneLayout::new(&scene(&session(count, 1)), &area, &[]);
         assert_eq!(layout.positions.len(), usize::from(count));
         for (place, position) in layout.positions.iter().enumerate() {
             let ((x, y), r) = (position.centre, position.radius);
@@ -65,20 +63,20 @@ fn nodes_do_not_overlap_or_leave_the_view_in_a_cluster_of_any_size() {
 
 #[test]
 fn a_partition_draws_a_line_between_the_sides_and_healing_removes_it() {
-    let area = StageArea { width: 936.0, height: 632.0, rem: 16.0, has_nav: true, has_client: true };
+    let area = StageArea { width: 936.0, height: 632.0, rem: 16.0, has_client: true };
     let mut session = session(5, 1);
-    let whole = SceneLayout::new(&scene(&session), &area);
+    let whole = SceneLayout::new(&scene(&session), &area, &[]);
     assert!(whole.partition_lines.is_empty());
     let mut groups = Groups::default();
     groups.put(ReplicaId(1), 1);
     groups.put(ReplicaId(2), 1);
     groups.put(ReplicaId(3), 2);
     session.act(Command::Partition { groups }).expect("anybody can be parted");
-    let parted = SceneLayout::new(&scene(&session), &area);
+    let parted = SceneLayout::new(&scene(&session), &area, &[]);
     assert!(!parted.partition_lines.is_empty());
     assert_eq!(parted.partition_lines.letters, ['A', 'B', 'B', 'C', 'A']);
     session.act(Command::Heal).expect("it is parted");
-    assert!(SceneLayout::new(&scene(&session), &area).partition_lines.is_empty());
+    assert!(SceneLayout::new(&scene(&session), &area, &[]).partition_lines.is_empty());
 }
 
 #[test]
@@ -123,9 +121,7 @@ fn the_thread_of_a_vote_response_leads_back_to_a_timeout_and_forward_to_the_elec
     let first = thread.cause_steps[1];
     let (_, trace) = session.traces().find(|&(step, _)| step == first).expect("it is remembered");
     assert!(trace.iter().any(|event| matches!(event.kind, TraceEventKind::Fired { .. })));
-    for id in &thread.consequences {
-        assert_eq!(thread.part(*id), Some(Part::Consequence));
-    }
+    assert!(thread.consequences.iter().all(|id| !thread.causes.contains(id)));
 }
 
 #[test]

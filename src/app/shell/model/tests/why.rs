@@ -100,7 +100,7 @@ fn no_arrow_passes_through_an_event_of_another_node() {
         let session = failover(seed);
         let (sequence, markers) = diagram(&session, &inquire(&session).investigate(Topic::Leader).unwrap().chain, 0);
         for size in [(340.0, 260.0), (820.0, 440.0), (1_350.0, 850.0)] {
-            let layout = Diagram::with_markers(&sequence, &markers, Spacing::ByEvent, size, 16.0);
+            let layout = Diagram::new(&sequence, &markers, Spacing::ByEvent, size, 16.0);
             for (message, (route, _)) in sequence.messages.iter().zip(&layout.arrows) {
                 let (own, radius) = ([Some(message.id.0), Some(message.id.1)], MARKER_RADIUS * layout.font_size);
                 for (_, &centre) in

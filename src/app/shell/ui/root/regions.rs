@@ -20,7 +20,6 @@ use crate::app::stage::node_table::ui::legend::legend;
 use crate::app::stage::node_table::ui::table::Table;
 use crate::app::stage::node_table::view::run::{TableOptions, node_table};
 use crate::app::stage::run::model::protocol_view::Pane;
-use crate::app::stage::run::model::view_state::QuestionDraft;
 use crate::app::stage::steps::ui::StepList;
 use crate::app::stage::steps::view::list::fault_positions;
 use crate::app::stage::timeline::ui::bar::TimelineBar;

@@ -2,7 +2,7 @@
 
 use super::content::Callout;
 use super::placement::{Bubble, LINES_MAX, place_bubble};
-use crate::app::stage::cluster::view::arrows::{Arrow, Arrows};
+use crate::app::stage::cluster::view::arrows::{Arrow, Arrows, MessageDetails};
 use crate::app::stage::cluster::view::badges::badges;
 use crate::app::stage::cluster::view::layout::SceneLayout;
 use crate::app::stage::cluster::view::lines::wrap;
@@ -50,10 +50,16 @@ fn a_callout_covers_no_node_arrow_label_or_ballot_and_fits_in_a_sandbox_with_up_
         for (area @ (width, height, rem), callout) in
             AREAS.into_iter().flat_map(|area| long.iter().chain([&usual]).map(move |callout| (area, callout)))
         {
-            let stage_area = StageArea { width, height, rem, has_nav: false, has_client: true };
-            let mut scene_layout = SceneLayout::new(&scene, &stage_area);
+            let stage_area = StageArea { width, height, rem, has_client: true };
+            let mut scene_layout = SceneLayout::new(&scene, &stage_area, &[]);
             scene_layout.nodes = scene_layout.lay_out_nodes(&scene, &badges);
-            let layout = Arrows::new(&scene, &scene_layout, session.playhead_us(), &Arrows::default());
+            let layout = Arrows::new(
+                &scene,
+                &scene_layout,
+                &MessageDetails::default(),
+                session.playhead_us(),
+                &Arrows::default(),
+            );
             let is_clear = |Bubble { rect, heading, reason, .. }: Bubble| {
                 let is_visible = |arrow: &Arrow| {
                     let mut drawn = (0..=100)
@@ -92,8 +98,9 @@ fn a_callout_covers_no_partition_and_no_blocked_link() {
             session.sim().ids().filter(|&id| id != other).map(|to| Link { from: other, to, latency_text: None });
         let scenes = [Scene { groups, ..scene(&session) }, Scene { links: links.collect(), ..scene(&session) }];
         for (scene, (width, height, rem)) in scenes.iter().flat_map(|scene| AREAS.map(|area| (scene, area))) {
-            let layout = SceneLayout::new(scene, &StageArea { width, height, rem, has_nav: false, has_client: true });
-            let arrows = Arrows::new(scene, &layout, session.playhead_us(), &Arrows::default());
+            let layout = SceneLayout::new(scene, &StageArea { width, height, rem, has_client: true }, &[]);
+            let arrows =
+                Arrows::new(scene, &layout, &MessageDetails::default(), session.playhead_us(), &Arrows::default());
             let Some(Bubble { rect, .. }) = place_bubble(&callout, scene, &layout, &arrows) else { continue };
             bubble_count += 1;
             let case = format!("node {voter} speaks, node {other} is cut off, width {width}");

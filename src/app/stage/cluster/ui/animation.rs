@@ -247,7 +247,7 @@ impl Motion {
             state.rearranged_ms = Some(browser::now_ms());
         }
         state.prepared_for = Some((scene.clone(), layout.clone()));
-        state.arrows = Rc::new(Arrows::with_details(scene, layout, details, at_us, &previous_arrows));
+        state.arrows = Rc::new(Arrows::new(scene, layout, details, at_us, &previous_arrows));
         state.details.clone_from(details);
         let previous_key = std::mem::replace(&mut state.key, Key::new(scene, &state.arrows));
         if details.is_playing && details.attention.narrated.is_none() {

@@ -38,7 +38,7 @@ impl Viewport {
         if let Some(area) = &self.area
             && !old_layout.is_some_and(|layout| layout.is_valid_for(scene, area))
         {
-            self.layout = Some(Rc::new(SceneLayout::with_clients(scene, area, &self.clients)));
+            self.layout = Some(Rc::new(SceneLayout::new(scene, area, &self.clients)));
         }
         let Some(layout) = &mut self.layout else { return };
         let nodes = layout.lay_out_nodes(scene, &self.badges);
@@ -63,13 +63,8 @@ impl Viewport {
     pub fn measure(&mut self) -> bool {
         let Some(svg) = self.motion.svg().cast::<web_sys::SvgElement>() else { return false };
         let bounds = svg.get_bounding_client_rect();
-        let area = StageArea {
-            width: bounds.width(),
-            height: bounds.height(),
-            rem: browser::rem_px(),
-            has_nav: false,
-            has_client: true,
-        };
+        let area =
+            StageArea { width: bounds.width(), height: bounds.height(), rem: browser::rem_px(), has_client: true };
         // Pass the node size to the styles. The content security policy forbids inline styles, but allows setting a
         // property.
         if let Some(layout) = &self.layout {

@@ -1,7 +1,5 @@
 //! *Badges* are the facts that the cluster view shows about a node, such as its vote, its clock rate, its membership
 //! and a disk sync in progress. Most become [notes](super::notes) beside it.
-//!
-//! They are separate from [`Node`](super::scene::Node) because that type is released, and cannot get new fields.
 
 use super::ballot::Ballot;
 use super::captions::{Caption, LastHeard, membership_caption};

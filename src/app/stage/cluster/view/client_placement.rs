@@ -17,7 +17,7 @@
 use super::note_place::{BALLOT_HEIGHT_REM, NOTES_WIDTH_REM, NotePlace, notes_distance};
 use super::partitions::{PartitionLines, bezier_curve};
 use super::placement::{
-    Placement, Point, Rect, StageArea, WORDS_RADIUS_MIN_REM, default_measures, distance, float, interpolate,
+    Placement, Point, Rect, StageArea, WORDS_RADIUS_MIN_REM, distance, float, interpolate, node_measures,
 };
 use super::shapes::polar_point;
 
@@ -60,7 +60,7 @@ fn node_centres(
         .min(0.085 * width)
         .min((0.155 * free_height).max(WORDS_RADIUS_MIN_REM * rem).min(0.17 * free_height))
         * if node_count > 3 { 0.85 } else { 1.0 };
-    let outline = notes_distance(&default_measures(radius, rem));
+    let outline = notes_distance(&node_measures(radius, rem));
     // In a tall picture, the two lower nodes have their notes below them, and so can stand further apart.
     let (notes_height, notes_width) = ((BALLOT_HEIGHT_REM + 1.8) * rem, (NOTES_WIDTH_REM + 0.2) * rem);
     let has_notes_below =
@@ -107,14 +107,13 @@ impl ClientPlacement {
         let client_placement =
             Self { client_centres: [(width / 2.0 - offset_x, y), (width / 2.0 + offset_x, y)], font_size };
         let (centres, radius) = node_centres(node_count, area, &client_placement, height - margin);
-        // Observers are as large as voters, and there is no client among the nodes.
-        (client_placement, Placement { centres, radius, low_radius: radius, client: None })
+        (client_placement, Placement { centres, radius, client: None })
     }
 
     /// The place for a node's notes. The top node has links on both sides, so its notes are between the receipts.
     pub(super) fn note_place(&self, node_index: usize, placement: &Placement, area: &StageArea) -> NotePlace {
         let (centre, distance) =
-            (placement.centres[node_index], notes_distance(&default_measures(placement.radius, area.rem)));
+            (placement.centres[node_index], notes_distance(&node_measures(placement.radius, area.rem)));
         let [(left_x, _), (right_x, _)] = self.client_centres;
         let gap = right_x - left_x - 2.0 * RECEIPTS_HALF_WIDTH * self.font_size;
         let beside = NotePlace::beside(centre, distance, area.width);
@@ -222,7 +221,7 @@ mod tests {
         for (width, height) in
             [(1_016.0, 545.0), (590.0, 600.0), (390.0, 380.0), (390.0, 270.0), (390.0, 231.0), (310.0, 340.0)]
         {
-            let area = StageArea { width, height, rem: 16.0, has_nav: false, has_client: true };
+            let area = StageArea { width, height, rem: 16.0, has_client: true };
             for (node_sides, client_sides) in partitions {
                 let (client_placement, placement) = ClientPlacement::arrange(node_sides.len(), &area);
                 let partition_lines = client_placement.partition_lines(node_sides, client_sides, &placement, &area);

@@ -1,8 +1,6 @@
 //! Computes where the nodes, the clients and the partition lines of a
 //! [scene](crate::app::stage::cluster::view::scene::Scene) are drawn, and answers geometric questions about them.
 //! Layout is slow, so the page reuses a [`SceneLayout`] until the nodes, the partition or the size change.
-//!
-//! Some public fields are no longer used by the page, and remain because they are released.
 
 use super::badges::Badges;
 use super::client_placement::ClientPlacement;
@@ -10,14 +8,13 @@ use super::clients::NamedClient;
 use super::lines::{line_width, wrap};
 use super::node_layout::{NodeLayout, NodeSizes};
 use super::note_place::{NOTES_WIDTH_REM, NotePlace, notes_distance};
-use super::partitions::{Group, PartitionLines, SideOutlines};
-use super::placement::{Measures, Point, Rect, StageArea, TEXT_REM, default_measures, distance, float, interpolate};
+use super::partitions::{Group, PartitionLines};
+use super::placement::{Measures, Point, Rect, StageArea, TEXT_REM, distance, float, interpolate, node_measures};
 use super::ring::{SPARSE_NODES_MAX, arrange, has_short_notes};
 use super::scene::{Link, Scene};
 use super::walls::wall_fraction;
 use crate::raft::ReplicaId;
 use crate::sim::client_number;
-use std::f64::consts::TAU;
 
 /// The position and the size of a node.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -26,10 +23,6 @@ pub struct NodePosition {
     pub centre: Point,
     pub radius: f64,
     pub measures: Measures,
-    /// The direction away from the centre of the cluster view, in turns clockwise from 12 o'clock.
-    pub outward: f64,
-    /// Whether a flag on its outer side would point to the left. The page uses neither this nor `outward`.
-    pub is_left: bool,
 }
 
 /// Everything on which a layout depends. It can be reused for as long as these stay the same.
@@ -50,16 +43,8 @@ pub struct SceneLayout {
     pub positions: Vec<NodePosition>,
     /// The radius of a node.
     pub radius: f64,
-    /// The radius of an observer, which is the same.
-    pub low_radius: f64,
     /// The position of the client; `None` if the nodes are arranged in rows, which leave no space for it.
     pub client: Option<Point>,
-    /// The outlines of the sides of a partition. The page draws dividing lines instead.
-    pub islands: SideOutlines,
-    /// Always empty. Captions name the old and the new voters.
-    pub lists: Vec<String>,
-    /// A free place for a button that heals the partition, and which of its two texts fits there.
-    pub mend: Option<(usize, Point)>,
     pub(crate) partition_lines: PartitionLines,
     /// The size of the picture above its key.
     pub(crate) picture_size: Point,
@@ -125,11 +110,7 @@ const WALL_HALF_LENGTH: f64 = 0.55;
 const WALL_GAP: f64 = 4.0;
 
 impl SceneLayout {
-    pub(crate) fn new(scene: &Scene, area: &StageArea) -> Self {
-        Self::with_clients(scene, area, &[])
-    }
-
-    pub(crate) fn with_clients(scene: &Scene, area: &StageArea, clients: &[NamedClient]) -> Self {
+    pub(crate) fn new(scene: &Scene, area: &StageArea, clients: &[NamedClient]) -> Self {
         let inputs = LayoutInputs::of(scene, area);
         let (sides, inner_side) = inputs.sides();
         let has_key = area.width >= KEY_FROM_REM.0 * area.rem && area.height >= KEY_FROM_REM.1 * area.rem;
@@ -150,12 +131,7 @@ impl SceneLayout {
         let (radius, rem) = (placement.radius, area.rem);
         let place_node = |&ring_slot: &usize| {
             let (x, y) = placement.centres[ring_slot];
-            let (dx, dy) = (x - area.width / 2.0, area.height / 2.0 - y);
-            // A node on the vertical axis has no outer side, so it uses the upper left.
-            let outward = if dx.abs() < 5.0 { 0.875 } else { dx.atan2(dy) / TAU };
-            // A flag beside the node needs room for three letters.
-            let is_left = if dx < -5.0 { x - radius > rem * 3.0 } else { x + radius + rem * 3.0 > area.width };
-            NodePosition { centre: (x, y), radius, measures: default_measures(radius, rem), outward, is_left }
+            NodePosition { centre: (x, y), radius, measures: node_measures(radius, rem) }
         };
         let note_place = |&ring_slot: &usize| match (client_placement, ring) {
             (Some(client_placement), _) => client_placement.note_place(ring_slot, &placement, area),
@@ -166,11 +142,7 @@ impl SceneLayout {
         let layout = Self {
             positions: inputs.ring_slots.iter().map(place_node).collect(),
             radius,
-            low_radius: radius,
             client: placement.client,
-            islands: SideOutlines::default(),
-            lists: Vec::new(),
-            mend: None,
             partition_lines,
             picture_size: (area.width, area.height),
             note_places: inputs.ring_slots.iter().map(note_place).collect(),
@@ -269,7 +241,7 @@ impl SceneLayout {
     /// The lines of a notice in the upper left corner, which ends before the top node.
     pub(crate) fn notice_lines(&self, text: &str) -> Vec<(String, Rect)> {
         let (StageArea { width, rem, .. }, font_size) = (*self.area(), TEXT_REM * self.area().rem);
-        let line_width_max = (width / 2.0 - notes_distance(&default_measures(self.radius, rem))) / font_size - 1.0;
+        let line_width_max = (width / 2.0 - notes_distance(&node_measures(self.radius, rem))) / font_size - 1.0;
         let place_line = |(index, line): (usize, String)| {
             let half_size = (line_width(&line) * font_size / 2.0, 0.6 * font_size);
             (line, Rect { centre: (font_size, (0.3 + 1.2 * float(index)) * font_size), half_size }.moved_by(half_size))
@@ -393,7 +365,7 @@ impl SceneLayout {
                 self.positions.iter().enumerate().filter(|(_, position)| matches(position.centre, position.radius));
             (
                 spots.map(|(node_index, _)| node_index).collect(),
-                self.client.is_some_and(|centre| matches(centre, self.low_radius)),
+                self.client.is_some_and(|centre| matches(centre, self.radius)),
             )
         };
         let enclosed_side = nodes_where(&|centre, radius| is_inside(line, centre) || touches(line, centre, radius));

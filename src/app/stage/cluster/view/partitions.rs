@@ -23,21 +23,6 @@ pub struct Group {
     pub has_client: bool,
 }
 
-/// The outline of a side. It is part of the released API, but the page does not draw it.
-#[derive(Clone, Debug, PartialEq)]
-pub struct SideOutline {
-    pub(crate) line: Vec<Point>,
-    pub(crate) margin_line: Vec<Point>,
-}
-
-/// The outlines of all sides, the largest first.
-#[derive(Clone, Debug, Default, PartialEq)]
-pub struct SideOutlines {
-    pub all: Vec<SideOutline>,
-    /// The width of the margin around each.
-    pub water: f64,
-}
-
 /// A partition as it is drawn.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct PartitionLines {

@@ -17,7 +17,7 @@ use crate::sim::{Command, Groups};
 use std::rc::Rc;
 
 const fn area(width: f64, height: f64, rem: f64) -> StageArea {
-    StageArea { width, height, rem, has_nav: false, has_client: true }
+    StageArea { width, height, rem, has_client: true }
 }
 
 const SANDBOX: StageArea = area(660.0, 496.0, 16.0);
@@ -42,10 +42,10 @@ fn contested(family: Family, nodes: u8, rivals: [u8; 2]) -> Session {
 
 fn draw(session: &Session, area: &StageArea, attention: Attention) -> (Scene, SceneLayout, Arrows) {
     let scene = scene(session);
-    let mut layout = SceneLayout::new(&scene, area);
+    let mut layout = SceneLayout::new(&scene, area, &[]);
     layout.nodes = layout.lay_out_nodes(&scene, &badges(session, true));
     let details = MessageDetails { entries: entries_by_message(session), attention, is_playing: false };
-    let arrows = Arrows::with_details(&scene, &layout, &details, session.playhead_us(), &Arrows::default());
+    let arrows = Arrows::new(&scene, &layout, &details, session.playhead_us(), &Arrows::default());
     (scene, layout, arrows)
 }
 
@@ -164,7 +164,7 @@ fn the_newest_quiet_message_gets_the_words_only_if_it_is_a_rejection() {
             (flight.is_routine, flight.is_rejection, flight.entries) = (is_quiet, is_quiet && is_no, vec![1]);
             flight.flight_us.0 = u64::from(is_quiet);
         }
-        let arrows = Arrows::new(&scene, &layout, 1, &Arrows::default());
+        let arrows = Arrows::new(&scene, &layout, &MessageDetails::default(), 1, &Arrows::default());
         assert_eq!(arrows.arrows.iter().find(|arrow| arrow.label.is_some()).unwrap().flight.is_routine, is_no);
     }
 }

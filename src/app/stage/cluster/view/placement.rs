@@ -24,21 +24,8 @@ pub struct StageArea {
     pub height: f64,
     /// The root font size.
     pub rem: f64,
-    /// Whether the buttons at the top right cover a part of it.
-    pub has_nav: bool,
     /// Whether it needs room for a client.
     pub has_client: bool,
-}
-
-/// The nodes to place. The voters are numbered from 0, and the observers follow them.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct NodesToPlace {
-    /// The number of voters.
-    pub voters: usize,
-    /// The number of observers.
-    pub observers: usize,
-    /// The sides of a partition, which do not affect the result.
-    pub groups: Vec<Vec<usize>>,
 }
 
 /// The positions and sizes of the nodes and the client.
@@ -46,66 +33,31 @@ pub struct NodesToPlace {
 pub struct Placement {
     /// The centre of each node, observers last.
     pub centres: Vec<Point>,
-    /// The radius of a voter.
+    /// The radius of a node.
     pub radius: f64,
-    /// The radius of an observer.
-    pub low_radius: f64,
     /// The position of the client; `None` if the nodes are arranged in rows, which leave no space for it.
     pub client: Option<Point>,
 }
 
-/// The measures of one node.
+/// The distances from the centre of a node to its parts.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Measures {
     /// The radius of the timer's arc.
     pub timer_radius: f64,
     /// The outer edge of the timer's arc.
     pub outer_radius: f64,
-    /// The top of a log drawn under the node. The page uses neither this nor `place` and `step`.
-    pub strip: f64,
-    /// The size of an entry.
-    pub place: f64,
-    /// The distance from one entry to the next.
-    pub step: f64,
-    /// Half the width of the tag that shows the term, on the lower edge of the node.
-    pub half: f64,
-    /// The lower edge of that tag, below the centre.
+    /// The lower edge of the tag that shows the term.
     pub tag_bottom: f64,
-    /// The padding between a node and the outline of its side of a partition.
-    pub coast: f64,
-    /// The margin around the outline of a side of a partition.
-    pub water: f64,
 }
 
-/// The measures of a node with a radius. With `has_large_entries`, its log shows four large entries instead of six
-/// small ones.
-#[must_use]
-pub fn measures(radius: f64, rem: f64, has_large_entries: bool) -> Measures {
-    let entry_size = radius * if has_large_entries { 0.42 } else { 0.31 };
-    let timer_radius = radius * 1.27;
-    let log_top = timer_radius + rem * 0.95;
-    // These factors define the proportions of a node. The parts that hold text also depend on the font size.
+/// The measures of a node with a radius.
+pub fn node_measures(radius: f64, rem: f64) -> Measures {
+    // These factors define the proportions of a node. The tag holds text, so it also depends on the font size.
     Measures {
-        timer_radius,
+        timer_radius: radius * 1.27,
         outer_radius: radius * 1.33,
-        strip: log_top,
-        place: entry_size,
-        step: radius * if has_large_entries { 0.49 } else { 0.36 },
-        half: radius.min(rem * 1.7),
         tag_bottom: (radius * 1.33).max(radius.max(rem * 1.15) + rem * 0.6),
-        coast: (radius * 0.2).max(4.0),
-        water: (radius * 0.22).max(4.0),
     }
-}
-
-/// Whether logs show four large entries, as they do on small nodes and with a large font.
-#[must_use]
-pub fn has_large_entries(radius: f64, rem: f64) -> bool {
-    radius < FULL_RADIUS || rem > 24.0
-}
-
-pub(crate) fn default_measures(radius: f64, rem: f64) -> Measures {
-    measures(radius, rem, has_large_entries(radius, rem))
 }
 
 pub(crate) fn distance(a: Point, b: Point) -> f64 {

@@ -5,15 +5,13 @@
 
 use super::note_place::{BALLOT_HEIGHT_REM, NOTES_WIDTH_REM, NotePlace, notes_distance};
 use super::placement::{
-    CLEAR_LINKS_NODES_MAX, NodesToPlace, Placement, Point, SMALL_RADIUS, StageArea, WORDS_RADIUS_MIN_REM, clearance,
-    default_measures, distance, distance_to_segment, float,
+    CLEAR_LINKS_NODES_MAX, Placement, Point, SMALL_RADIUS, StageArea, WORDS_RADIUS_MIN_REM, clearance, distance,
+    distance_to_segment, float, node_measures,
 };
 use super::shapes::polar_point;
 
 /// Below this radius, the nodes of a large cluster are arranged in rows instead of a ring.
 const NODE_RADIUS_MIN: f64 = 12.0;
-/// The height of the buttons at the top right.
-const NAV_HEIGHT_REM: f64 = 2.6;
 
 /// If a circular ring would have a smaller radius than this, in rem, it is widened into an ellipse.
 const ROUND_FROM_REM: f64 = 7.0;
@@ -55,7 +53,7 @@ impl Ring {
         has_side_margins: bool,
     ) -> Option<Self> {
         let StageArea { width, height, rem, .. } = *area;
-        let measures = default_measures(node_radius, rem);
+        let measures = node_measures(node_radius, rem);
         let notes_rem = if node_radius >= WORDS_RADIUS_MIN_REM * rem { BALLOT_HEIGHT_REM } else { 1.1 };
         // Only some rings have notes above their highest node or below their lowest.
         let (top_rem, bottom_rem) = match node_count {
@@ -113,7 +111,7 @@ impl Ring {
 
     /// The place for the notes of the node with this centre.
     pub fn note_place(&self, centre: Point, node_radius: f64, area: &StageArea) -> NotePlace {
-        let (measures, rem) = (default_measures(node_radius, area.rem), area.rem);
+        let (measures, rem) = (node_measures(node_radius, area.rem), area.rem);
         let (dx, dy) = ((centre.0 - self.centre.0) / self.half_size.0, (centre.1 - self.centre.1) / self.half_size.1);
         let (is_on_axis, is_low) = (dx.abs() < 0.01, dy > 0.01);
         let distance = notes_distance(&measures);
@@ -160,7 +158,7 @@ fn arrange_in_rows(node_count: usize, area: &StageArea) -> Placement {
     let grid = |columns: usize| {
         let cell_size = (width / float(columns), height / float(node_count.div_ceil(columns)));
         let fits = |&radius: &f64| {
-            let measures = default_measures(radius, rem);
+            let measures = node_measures(radius, rem);
             2.0 * measures.outer_radius + 4.0 <= cell_size.0
                 && measures.outer_radius + measures.tag_bottom + 4.0 <= cell_size.1
         };
@@ -170,13 +168,13 @@ fn arrange_in_rows(node_count: usize, area: &StageArea) -> Placement {
     let (radius, columns, (cell_width, cell_height)) = (2..=node_count)
         .map(grid)
         .fold(grid(1), |best_grid, next_grid| if next_grid.0 > best_grid.0 { next_grid } else { best_grid });
-    let measures = default_measures(radius, rem);
+    let measures = node_measures(radius, rem);
     let centre = |index: usize| {
         let (x, y) = ((float(index % columns) + 0.5) * cell_width, (float(index / columns) + 0.5) * cell_height);
         // A node extends further down than up, because its term is below it.
         (x, y + (measures.outer_radius - measures.tag_bottom) / 2.0)
     };
-    Placement { centres: (0..node_count).map(centre).collect(), radius, low_radius: radius, client: None }
+    Placement { centres: (0..node_count).map(centre).collect(), radius, client: None }
 }
 
 /// The radii from `largest` down to `smallest`.
@@ -187,7 +185,7 @@ fn descending_radii(largest: f64, smallest: f64) -> impl Iterator<Item = f64> {
 /// Whether neighbours leave room for an arrow, and in a small cluster, whether every link passes clear of other nodes.
 fn has_room(ring: &Ring, node_radius: f64, rem: f64) -> bool {
     let centres = ring.node_centres();
-    let (node_count, measures) = (centres.len(), default_measures(node_radius, rem));
+    let (node_count, measures) = (centres.len(), node_measures(node_radius, rem));
     let is_small_cluster = node_count <= CLEAR_LINKS_NODES_MAX;
     let distance_min = measures.outer_radius
         + measures.tag_bottom.min(measures.outer_radius + 4.0)
@@ -252,15 +250,5 @@ pub(super) fn arrange(node_count: usize, area: &StageArea) -> (Placement, Option
     }
     let Some((ring, radius)) = best_ring else { return (arrange_in_rows(node_count, area), None) };
     let client = Some(ring.client_position());
-    (Placement { centres: ring.node_centres(), radius, low_radius: radius, client }, Some(ring))
-}
-
-/// Places all nodes.
-#[must_use]
-pub fn place(nodes: &NodesToPlace, area: &StageArea) -> Placement {
-    let nav_height = if area.has_nav { area.rem * NAV_HEIGHT_REM } else { 0.0 };
-    let (mut placement, _) =
-        arrange(nodes.voters + nodes.observers, &StageArea { height: area.height - nav_height, ..*area });
-    placement.centres.iter_mut().chain(&mut placement.client).for_each(|(_, y)| *y += nav_height);
-    placement
+    (Placement { centres: ring.node_centres(), radius, client }, Some(ring))
 }

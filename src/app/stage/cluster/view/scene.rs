@@ -13,10 +13,8 @@ use crate::session::{Jump, Session};
 use crate::sim::{ClientOperation, Outcome, Sim, client_id};
 use std::rc::Rc;
 
-/// The most entries that a log shows under a node.
-pub const LOG_ENTRIES_MAX: usize = 6;
-/// The term of a node or a message that is drawn without one, as before the first election. It stands in for `None`,
-/// because the `term` fields are public API and cannot become optional. Only drawing code may test for it.
+/// The term before the first election, which is not drawn. The story also gives it to a node or a message whose term
+/// it hides.
 pub(crate) const NO_TERM: u32 = 0;
 /// The longest name, in letters, that a node shows instead of its number.
 const SHORT_NAME_MAX: usize = 4;
@@ -41,31 +39,6 @@ impl TimerRing {
     }
 }
 
-/// An entry in the log under a node.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct LogCell {
-    pub term: u32,
-    /// Whether the node knows that the entry is committed.
-    pub is_done: bool,
-    /// Whether a different entry is committed at its offset.
-    pub is_cut: bool,
-    /// Whether the node has compacted the entry into a snapshot.
-    pub is_folded: bool,
-}
-
-/// The log under a node. All nodes show the same offsets: the last ones at which any node has an entry.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct LogStrip {
-    /// The entries at those offsets; `None` where this node has no entry.
-    pub places: Vec<Option<LogCell>>,
-    /// The first of those offsets.
-    pub first: u64,
-    /// How many entries the node lacks.
-    pub behind: u64,
-    /// The write in the newest entry, if a client wrote it.
-    pub news: Option<String>,
-}
-
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Node {
     pub id: ReplicaId,
@@ -87,11 +60,10 @@ pub struct Node {
     pub term: u32,
     /// The protocol's word for a term.
     pub term_word: &'static str,
-    /// Its timer, if one is running. The arc shortens like a burning fuse.
+    /// Its timer, if one is running.
     pub timer: Option<TimerRing>,
     /// While it is requesting votes or pre-votes: the number that it has, and the number that it needs.
     pub votes: Option<(u32, u32)>,
-    pub log: LogStrip,
 }
 
 impl Scene {
@@ -103,7 +75,6 @@ impl Scene {
             flights: Vec::new(),
             groups: Vec::new(),
             links: Vec::new(),
-            lists: Vec::new(),
             client: None,
             changed_rules_notice: String::new(),
         }
@@ -163,15 +134,6 @@ pub struct Client {
     pub is_unsure: bool,
 }
 
-/// The old or the new voters during joint consensus.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct List {
-    /// The indices of the nodes in the scene.
-    pub nodes: Vec<usize>,
-    /// The size of their quorum, as text: `old voters: 2 of 3`.
-    pub says: String,
-}
-
 /// The content of the cluster view.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Scene {
@@ -185,8 +147,6 @@ pub struct Scene {
     pub groups: Vec<Group>,
     /// The links that are blocked or slow.
     pub links: Vec<Link>,
-    /// The old and the new voters during joint consensus; otherwise empty.
-    pub lists: Vec<List>,
     /// The client. It appears once a leader has been elected or a client has been added.
     pub client: Option<Client>,
     /// The notice that a rule of the protocol is disabled; otherwise empty.
@@ -248,7 +208,6 @@ pub(crate) fn blank_node(session: &Session, id: ReplicaId, name: String) -> Node
         term_word: wording::words(session).epoch,
         timer: None,
         votes: None,
-        log: LogStrip::default(),
     }
 }
 

@@ -103,26 +103,6 @@ pub fn timer_arc(ring_radius: f64, node_radius: f64, remaining_fraction: f64) ->
     )
 }
 
-/// A star for the moving end of a timer's arc. It is part of the released API, but the page does not draw it.
-#[must_use]
-pub fn timer_tip(node_radius: f64) -> String {
-    let size = (node_radius * 0.1).max(3.2);
-    // The corners alternate between the eight points of the star and the notches between them.
-    let corner_distance = |corner: i32| size * if corner % 2 == 1 { 0.62 } else { 1.25 };
-    let corners: Vec<Point> =
-        (0..16).map(|corner| polar_point(corner_distance(corner), f64::from(corner) / 16.0)).collect();
-    polygon_path(&corners)
-}
-
-/// Three short rays outside a ring, at the angle `outward_turn`.
-#[must_use]
-pub fn rays(ring_radius: f64, outward_turn: f64) -> String {
-    let ray = |turn: f64| {
-        format!("M{}L{}", point(polar_point(ring_radius + 10.0, turn)), point(polar_point(ring_radius + 22.0, turn)))
-    };
-    [-0.045, 0.0, 0.045].map(|offset| ray(outward_turn + offset)).concat()
-}
-
 /// The two bars that mark a paused node. `size` is their height.
 #[must_use]
 pub fn pause_bars(size: f64) -> String {
@@ -141,12 +121,6 @@ pub(crate) fn cross_at((x, y): Point, half_width: f64) -> String {
     [half_width, -half_width]
         .map(|y_offset| format!("M{}L{}", point((x - half_width, y - y_offset)), point((x + half_width, y + y_offset))))
         .concat()
-}
-
-/// The width and half the height of a label with rounded ends, estimated at 0.46 font sizes per column plus padding.
-#[must_use]
-pub fn pill_size(text: &str, font_size: f64) -> (f64, f64) {
-    (text_columns(text) * 0.46 * font_size + 1.3 * font_size, 0.8 * font_size)
 }
 
 /// The width of a text in columns. A Latin letter takes one, and a Chinese, Japanese or Korean character takes two.

@@ -1,6 +1,6 @@
 //! Checks the geometry of the cluster view on the areas that the page gives it.
 
-use super::arrows::Arrows;
+use super::arrows::{Arrows, MessageDetails};
 use super::badges::Badges;
 use super::ballot::Ballot;
 use super::layout::SceneLayout;
@@ -28,7 +28,7 @@ const AREAS: [Point; 8] = [
 const SANDBOX: Point = (660.0, 496.0);
 
 fn ground((width, height): Point) -> StageArea {
-    StageArea { width, height, rem: 16.0, has_nav: false, has_client: true }
+    StageArea { width, height, rem: 16.0, has_client: true }
 }
 
 fn elected(family: Family, replicas: u8) -> Session {
@@ -53,7 +53,7 @@ fn places(scene: &Scene, layout: &SceneLayout) -> Vec<(ReplicaId, Point, f64)> {
 #[test]
 fn the_ring_is_round_and_its_nodes_have_the_size_of_the_design() {
     for (replicas, least) in [(3, 50.0), (5, 40.0), (9, 28.0), (25, 16.0)] {
-        let layout = SceneLayout::new(&scene(&elected(Family::PAPER, replicas)), &ground(SANDBOX));
+        let layout = SceneLayout::new(&scene(&elected(Family::PAPER, replicas)), &ground(SANDBOX), &[]);
         let from_centre = |index: usize| distance(layout.positions[index].centre, layout.client.unwrap());
         assert!((0..replicas.into()).all(|index| (from_centre(index) - from_centre(0)).abs() < 0.01), "{replicas}");
         assert!(layout.radius >= least, "{replicas} nodes: {}", layout.radius);
@@ -66,14 +66,14 @@ fn no_arrow_passes_through_a_third_node() {
     let cases = (3..=9).flat_map(|replicas| AREAS.map(|area| (replicas, area)));
     for (replicas, area) in sample(cases.filter(|&(replicas, (_, height))| replicas <= 7 || height > 200.0)) {
         let mut scene = scene(&elected(Family::PAPER, replicas));
-        let (layout, template) = (SceneLayout::new(&scene, &ground(area)), (*scene.flights[0]).clone());
+        let (layout, template) = (SceneLayout::new(&scene, &ground(area), &[]), (*scene.flights[0]).clone());
         let ends = || (0..replicas).map(ReplicaId).chain([client_id(0)]);
         let links = ends().flat_map(|from| ends().map(move |to| (from, to))).filter(|(from, to)| from != to);
         let flights = links.flat_map(|(from, to)| (0..3).map(move |number| (from, to, number)));
         scene.flights = flights
             .map(|(from, to, number)| Rc::new(super::messages::Flight { from, to, number, ..template.clone() }))
             .collect();
-        let arrows = Arrows::new(&scene, &layout, 0, &Arrows::default());
+        let arrows = Arrows::new(&scene, &layout, &MessageDetails::default(), 0, &Arrows::default());
         assert_eq!(arrows.arrows.len(), scene.flights.len(), "{replicas} nodes in {area:?}");
         for arrow in &arrows.arrows {
             let (from, to) = (arrow.flight.from, arrow.flight.to);
@@ -90,7 +90,7 @@ fn no_arrow_passes_through_a_third_node() {
 fn every_partition_leaves_the_nodes_in_place_and_blocks_exactly_its_links() {
     for (replicas, area) in (2..=7).flat_map(|replicas| [AREAS[0], AREAS[5]].map(|area| (replicas, area))) {
         let whole = elected(Family::PAPER, replicas);
-        let before = places(&scene(&whole), &SceneLayout::new(&scene(&whole), &ground(area)));
+        let before = places(&scene(&whole), &SceneLayout::new(&scene(&whole), &ground(area), &[]));
         let sides: u32 = if replicas > 5 { 2 } else { 3 };
         for code in 1..sides.pow(replicas.into()) {
             let side = |node: usize| u8::try_from(code / sides.pow(u32::try_from(node).unwrap()) % sides).unwrap();
@@ -100,7 +100,7 @@ fn every_partition_leaves_the_nodes_in_place_and_blocks_exactly_its_links() {
             session.act(Command::Partition { groups }).unwrap();
             let scene = scene(&session);
             let (layout, context) =
-                (SceneLayout::new(&scene, &ground(area)), format!("{replicas} nodes in {area:?}, sides {code}"));
+                (SceneLayout::new(&scene, &ground(area), &[]), format!("{replicas} nodes in {area:?}, sides {code}"));
             assert_eq!(places(&scene, &layout), before, "{context}");
             for (one, position) in layout.positions.iter().enumerate() {
                 let crossings = |to: Point| layout.partition_lines.crossings(position.centre, to).count();
@@ -129,7 +129,7 @@ fn a_ballot_has_a_row_for_each_voter_set_and_counts_in_a_large_cluster() {
         let scene = scene(&Session::from_run(Run::of(Family::PAPER).resized(replicas)).unwrap());
         let ballot = Ballot { voters, granted: ReplicaSet::first(2), rejected: ReplicaSet::only(ReplicaId(2)) };
         let badges = [Badges { ballot: Some(ballot), ..Badges::default() }];
-        let node = SceneLayout::new(&scene, &ground(AREAS[0])).lay_out_nodes(&scene, &badges).remove(0);
+        let node = SceneLayout::new(&scene, &ground(AREAS[0]), &[]).lay_out_nodes(&scene, &badges).remove(0);
         node.notes.into_iter().map(|(note, _)| note.text).collect::<Vec<_>>().join(" ")
     };
     let new_voters = ReplicaSet::first(5).without(ReplicaSet::first(2));
@@ -140,8 +140,8 @@ fn a_ballot_has_a_row_for_each_voter_set_and_counts_in_a_large_cluster() {
 #[test]
 fn a_node_keeps_its_position_when_it_stops_being_a_voter() {
     let mut scene = scene(&elected(Family::KAFKA, 5));
-    let before = places(&scene, &SceneLayout::new(&scene, &ground(AREAS[0])));
+    let before = places(&scene, &SceneLayout::new(&scene, &ground(AREAS[0]), &[]));
     scene.nodes[1..].rotate_left(1);
     scene.observers = 1;
-    assert_eq!(places(&scene, &SceneLayout::new(&scene, &ground(AREAS[0]))), before);
+    assert_eq!(places(&scene, &SceneLayout::new(&scene, &ground(AREAS[0]), &[])), before);
 }

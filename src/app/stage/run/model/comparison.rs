@@ -156,13 +156,6 @@ impl ComparedRun {
         self.is_behind
     }
 
-    /// Moves the second run towards a virtual time. One call simulates a limited number of steps, so call it again
-    /// while [`is_behind`](Self::is_behind) is true.
-    pub fn follow(&mut self, at_us: u64) {
-        self.advance_to(u64::MAX, at_us);
-        self.scene = self.cluster_scene();
-    }
-
     /// Builds the content of the second run's cluster view. A lesson's run is drawn without its client.
     pub(crate) fn cluster_scene(&self) -> Scene {
         let mut scene = scene(&self.session);

@@ -66,19 +66,9 @@ pub enum ViewMsg {
     /// Shows or hides the definition of a word from the glossary.
     Explain(GlossaryTerm),
     /// Edits the question in a shared link.
-    Ask(QuestionDraft),
+    Ask(String),
     /// Explains why no leader can be elected.
     AskWhy,
-}
-
-/// The question in a shared link, as typed.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct QuestionDraft {
-    pub text: String,
-    /// The correct answer, if any.
-    pub right: String,
-    /// The other choices, one per line.
-    pub others: String,
 }
 
 /// The state of *See as this node*, which limits the screen to what one node knows.
@@ -113,7 +103,7 @@ pub struct ViewState {
     /// The word from the glossary whose definition is shown.
     pub explained: Option<GlossaryTerm>,
     /// The question that the user is writing for a shared link.
-    pub question_draft: QuestionDraft,
+    pub question_draft: String,
     /// Whether the open panel explains why no leader can be elected.
     pub asks_why: bool,
     /// The timer or task in the inspector, which [`Selected`] cannot name.

@@ -18,6 +18,11 @@ fn parse(query: &str) -> Result<Request, String> {
     })
 }
 
+/// Counts an answer under the rule that the vote problem with this seed is about.
+fn record_vote(progress: &mut Progress, seed: u64, is_correct: bool, storage: &mut Storage) {
+    progress.record_under_rules(Kind::Vote, seed, is_correct, &[Kind::Vote.case(seed).rule()], storage);
+}
+
 #[test]
 fn invalid_parameters_are_named() {
     for (query, error) in [
@@ -57,11 +62,11 @@ fn a_missed_rule_comes_up_more_often_until_it_is_answered_correctly() {
     for is_full in [false, true] {
         let (mut progress, mut storage) = (Progress::default(), Storage { is_full, ..Storage::default() });
         let usual = frequency(&progress, &storage);
-        progress.record(Kind::Vote, seed(0), false, &mut storage);
+        record_vote(&mut progress, seed(0), false, &mut storage);
         // Answering again after a reload does not count.
-        progress.record(Kind::Vote, seed(0), true, &mut storage);
+        record_vote(&mut progress, seed(0), true, &mut storage);
         assert!(frequency(&progress, &storage) > 2 * usual);
-        (1..3).for_each(|nth| progress.record(Kind::Vote, seed(nth), true, &mut storage));
+        (1..3).for_each(|nth| record_vote(&mut progress, seed(nth), true, &mut storage));
         assert_eq!((frequency(&progress, &storage), progress.totals(Kind::Vote, &storage)), (usual, (2, 3)));
     }
 }
@@ -71,11 +76,11 @@ fn two_tabs_and_a_failed_write_lose_no_answer() {
     let (mut first, mut second, mut storage) = (Progress::default(), Progress::default(), Storage::default());
     storage.set_item(KEY, Some(r#"{"correct":3,"missed":1,"reviews":1,"seed":"999"}"#));
     storage.is_full = true;
-    first.record(Kind::Vote, seed(0), true, &mut storage);
+    record_vote(&mut first, seed(0), true, &mut storage);
     assert!(!first.is_saved());
     storage.is_full = false;
-    second.record(Kind::Vote, seed(1), false, &mut storage);
-    first.record(Kind::Vote, seed(2), true, &mut storage);
+    record_vote(&mut second, seed(1), false, &mut storage);
+    record_vote(&mut first, seed(2), true, &mut storage);
     assert!(first.is_saved());
     assert_eq!(second.totals(Kind::Vote, &storage), (5, 7));
 }
@@ -85,7 +90,7 @@ fn an_unreadable_entry_is_kept() {
     for text in ["{", "null", r#"{"correct":1,"missed":0,"reviews":0,"seed":"1","later":true}"#] {
         let (mut progress, mut storage) = (Progress::default(), Storage::default());
         storage.set_item(KEY, Some(text));
-        progress.record(Kind::Vote, seed(0), true, &mut storage);
+        record_vote(&mut progress, seed(0), true, &mut storage);
         assert_eq!((progress.is_saved(), storage.item(KEY).as_deref()), (false, Some(text)));
         assert_eq!(progress.totals(Kind::Vote, &storage), (1, 1));
     }

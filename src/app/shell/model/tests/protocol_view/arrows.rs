@@ -1,5 +1,5 @@
 use crate::app::shell::model::tests::protocol_view::runs::{bulk, cluster, random_schedules, time_out};
-use crate::app::stage::cluster::view::arrows::{Arrows, MarkKind};
+use crate::app::stage::cluster::view::arrows::{Arrows, MarkKind, MessageDetails};
 use crate::app::stage::cluster::view::layout::SceneLayout;
 use crate::app::stage::cluster::view::placement::StageArea;
 use crate::app::stage::cluster::view::scene::scene;
@@ -10,15 +10,20 @@ use crate::session::Session;
 use std::collections::{BTreeMap, BTreeSet};
 
 fn floor(session: &Session, width: f64, height: f64) -> SceneLayout {
-    SceneLayout::new(&scene(session), &StageArea { width, height, rem: 16.0, has_nav: false, has_client: true })
+    SceneLayout::new(&scene(session), &StageArea { width, height, rem: 16.0, has_client: true }, &[])
 }
 
 #[test]
 fn a_mark_agrees_with_the_message_in_the_simulator() {
     let mut kinds = BTreeSet::new();
     random_schedules(|session, context| {
-        let arrows =
-            Arrows::new(&scene(session), &floor(session, 690.0, 500.0), session.playhead_us(), &Arrows::default());
+        let arrows = Arrows::new(
+            &scene(session),
+            &floor(session, 690.0, 500.0),
+            &MessageDetails::default(),
+            session.playhead_us(),
+            &Arrows::default(),
+        );
         for arrow in &arrows.arrows {
             let flight = session
                 .sim()
@@ -58,7 +63,7 @@ fn arrows_equal_the_messages_in_flight() {
     random_schedules(|session, context| {
         let layout = floors.entry(session.sim().replicas()).or_insert_with(|| floor(session, 514.0, 514.0));
         let scene = scene(session);
-        arrows = Arrows::new(&scene, layout, session.playhead_us(), &arrows);
+        arrows = Arrows::new(&scene, layout, &MessageDetails::default(), session.playhead_us(), &arrows);
         let mut flights: Vec<_> =
             session.sim().flights().map(|(it, _)| (it.from, it.to, it.number, it.is_copy)).collect();
         flights.retain(|(from, to, ..)| from != to);

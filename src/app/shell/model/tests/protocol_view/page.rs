@@ -43,7 +43,9 @@ fn a_link_restores_the_view_and_any_selection() {
             };
             let sent = screen(&visit);
             visit.send(Effect::Toggle(Overlay::Share));
-            let copy = open(&visit.page.address_of_view(""), &visit.session().run().to_link());
+            let link = visit.page.sharing().unwrap().route.to_url("");
+            let (query, fragment) = link.split_once('#').unwrap();
+            let copy = open(query, fragment);
             assert_eq!(screen(&copy), sent);
         }
     }
@@ -75,10 +77,9 @@ fn a_video_returns_to_where_it_started() {
     while visit.page.is_moving() {
         visit.send(PageMsg::Tick(100.0));
     }
-    assert_eq!(
-        (visit.page.session().unwrap().position(), visit.page.stop_recording(), visit.page.stop_recording()),
-        (3, true, false)
-    );
+    assert_eq!((visit.session().position(), visit.page.recording.is_active), (3, true));
+    visit.send(PageMsg::StopRecording);
+    assert!(!visit.page.recording.is_active);
     visit.send(PageMsg::RecordingFinished);
     assert_eq!(visit.page.session().unwrap().position(), 0);
 }

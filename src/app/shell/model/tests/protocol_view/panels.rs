@@ -26,7 +26,7 @@ fn the_diagram_has_the_order_of_the_events() {
             }
         });
         for spacing in [Spacing::ByEvent, Spacing::ByTime] {
-            let diagram = Diagram::new(&sequence, spacing, (820.0, 160.0), 16.0);
+            let diagram = Diagram::new(&sequence, &[], spacing, (820.0, 160.0), 16.0);
             assert!(diagram.columns.windows(2).all(|pair| pair[1] - pair[0] > 5.0), "{context}");
             assert!(diagram.ticks.windows(2).all(|pair| pair[0].text != pair[1].text), "{context}");
             let mut arrows: Vec<_> =

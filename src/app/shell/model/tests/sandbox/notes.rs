@@ -3,7 +3,7 @@
 use super::*;
 use crate::app::shell::model::slide::Slide;
 use crate::app::stage::run::model::lesson_player::LessonMsg;
-use crate::app::stage::run::model::view_state::{Overlay, QuestionDraft, ViewMsg};
+use crate::app::stage::run::model::view_state::{Overlay, ViewMsg};
 
 const STALE_READ: &str =
     "Write, Deliver all, Partition, 1, Split, Force timeout, 3, Deliver all, Write, 3, Deliver all, Read, 1";
@@ -12,8 +12,7 @@ const NOTE: &str = "A cut-off leader cannot know that it has been replaced.";
 impl Sandbox {
     fn type_note(&mut self, text: &str) {
         self.visit.send(Effect::Show(Overlay::Share));
-        self.visit
-            .send(Effect::View(ViewMsg::Ask(QuestionDraft { text: text.to_owned(), ..QuestionDraft::default() })));
+        self.visit.send(Effect::View(ViewMsg::Ask(text.to_owned())));
     }
 
     fn recipient(&mut self, text: &str) -> Self {

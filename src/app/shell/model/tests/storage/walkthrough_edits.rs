@@ -99,7 +99,7 @@ fn a_deleted_draft_is_restored_beside_newer_work() {
     tab.reload();
     tab.document(DocumentMsg::Restore(0));
     assert_eq!(tab.notes(), ["old"]);
-    assert_eq!(tab.page.author.others(&tab.browser)[0].1.steps[0].note, "new");
+    assert_eq!(tab.page.author.stored_draft.others(&tab.browser)[0].1.steps[0].note, "new");
 }
 
 #[test]
@@ -173,7 +173,7 @@ fn a_draft_survives_a_reload_when_its_history_exceeds_the_tabs_storage() {
         if max == 100 {
             tab.author(AuthorMsg::Switch(Some(1)));
         }
-        assert_eq!((tab.notes(), tab.page.author.can_undo()), (vec!["short"], false));
+        assert_eq!((tab.notes(), tab.page.author.stored_draft.can(Direction::Undo)), (vec!["short"], false));
     }
 }
 

@@ -12,7 +12,7 @@ mod route;
 
 pub(crate) use super::placement::DETAILED_NODES_MAX;
 pub use super::placement::Rect;
-pub use arrow::{Arrow, ArrowKey, Label, Mark, MarkKind};
+pub use arrow::{Arrow, ArrowKey, MarkKind};
 pub use route::Route;
 
 use super::carried_entries::CarriedEntriesByMessage;
@@ -45,12 +45,6 @@ pub struct Arrows {
 }
 
 impl Arrows {
-    /// Lays out a scene. Arrows that are also in `previous`, which must have the same node positions, keep their lanes.
-    #[must_use]
-    pub fn new(scene: &Scene, layout: &SceneLayout, at_us: u64, previous: &Self) -> Self {
-        Self::with_details(scene, layout, &MessageDetails::default(), at_us, previous)
-    }
-
     /// Whether the route, the mark or the words of any arrow touch an area. Faded arrows may be covered.
     pub(crate) fn touch(&self, area: Rect) -> bool {
         let mut shown_arrows = self.arrows.iter().filter(|arrow| arrow.emphasis != Emphasis::Faded);
@@ -65,13 +59,8 @@ impl Arrows {
         })
     }
 
-    pub(crate) fn with_details(
-        scene: &Scene,
-        layout: &SceneLayout,
-        details: &MessageDetails,
-        at_us: u64,
-        previous: &Self,
-    ) -> Self {
+    /// Lays out a scene. Arrows that are also in `previous`, which must have the same node positions, keep their lanes.
+    pub fn new(scene: &Scene, layout: &SceneLayout, details: &MessageDetails, at_us: u64, previous: &Self) -> Self {
         let previous_by_key: BTreeMap<ArrowKey, &Rc<Arrow>> =
             previous.arrows.iter().map(|arrow| (arrow.key(), arrow)).collect();
         let mut flights_by_link: BTreeMap<(usize, usize), Vec<&Rc<Flight>>> = BTreeMap::new();

@@ -34,7 +34,6 @@ notice-action-failed = The action failed: { $reason }.
 notice-branched = The previous branch is saved.
 notice-scheduled = The action is scheduled for { $time }.
 notice-not-yet = The condition was not met within { $seconds } s of simulated time.
-notice-never = The condition cannot be met in the current state. Send a write or inject a fault first.
 notice-nothing-left = There are no more events.
 notice-full = This run has reached the maximum length. Rewind it or start a new one.
 notice-recording = Recording video. Pause the simulation to stop recording.

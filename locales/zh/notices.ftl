@@ -34,7 +34,6 @@ notice-action-failed = 操作失败：{ $reason }。
 notice-branched = 原分支已保存。
 notice-scheduled = 操作将在 { $time } 执行。
 notice-not-yet = 已模拟 { $seconds } 秒，条件仍未满足。
-notice-never = 当前状态下无法满足该条件。请先发起一次写入，或制造故障。
 notice-nothing-left = 没有更多事件了。
 notice-full = 模拟已达最大长度。请回退到较早的时刻，或新建模拟。
 notice-recording = 正在录制视频，暂停模拟即可结束录制。

@@ -37,11 +37,11 @@ pub enum Notice {
     OtherFuture(u32),
     /// The action is scheduled for this time, in global microseconds.
     Planned(u64),
-    /// The run was to continue until a condition holds, but it did not hold within this many microseconds of virtual
-    /// time.
-    NotYet(u64),
-    /// The run was to continue until a condition holds, but the condition can never hold in this run.
-    Never,
+    /// The run was to continue until a condition holds, but it did not hold within the time limit. The text says why.
+    NotYet(String),
+    /// The run was to continue until a condition holds, but the condition can never hold in this run. The text
+    /// says why.
+    Never(String),
     /// The run has ended: no event is left.
     NothingLeft,
     /// The run has reached the maximum length that a link can encode.

@@ -85,8 +85,7 @@ impl Phrases {
             Notice::OtherFuture(_) => self.label("notice-branched").into(),
             Notice::Planned(at_us) => label!(for self, "notice-scheduled", time = self.time(*at_us)),
             // The user asked to run until a condition holds. It has not held within this time, or it never can.
-            Notice::NotYet(waited_us) => label!(for self, "notice-not-yet", seconds = waited_us / 1_000_000),
-            Notice::Never => self.label("notice-never").into(),
+            Notice::NotYet(reason) | Notice::Never(reason) => reason.clone(),
             Notice::NothingLeft => self.label("notice-nothing-left").into(),
             Notice::Full => self.label("notice-full").into(),
             Notice::Filming => self.label("notice-recording").into(),

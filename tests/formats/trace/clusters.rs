@@ -5,7 +5,7 @@ use crate::trace::files::{Files, cluster, fault_lines, faults, import, path, rep
 use crate::trace::student::Cluster;
 use raftwerk::raft::{ReplicaId, RoleKind};
 use raftwerk::reports::PlaybackMsg;
-use raftwerk::reports::logs::{ImportedLogs, leadership_timeline, narration, plain, report, scene};
+use raftwerk::reports::logs::{ImportedLogs, leadership_timeline, narration, plain, report, scene, state_table};
 use raftwerk::sim::{Stream, scale};
 use raftwerk::trace::Verdict;
 use regex::{Captures, Regex};
@@ -143,9 +143,11 @@ fn the_cluster_view_shows_outages_and_nothing_false() {
         let leaders = scene.nodes.iter().filter(|node| node.role == Some(RoleKind::Leader)).count();
         assert!(leaders == usize::from(replay.leadership().is_some()), "at {position}");
         assert!(scene.flights.iter().all(|flight| flight.lost.is_none()));
+        let variables = state_table(&replay, &Default::default()).variables;
+        let last_indexes = variables.iter().find(|row| row.name == "lastLogIndex").unwrap();
         assert!(
             replay.leadership().is_none_or(|it| it.event + 1 == position)
-                || scene.nodes.iter().all(|node| node.log.places.is_empty())
+                || last_indexes.cells.iter().all(|cell| cell.value == "?")
         );
         let says = plain(&replay.trace, &narration.headline.and(narration.brief));
         assert!(!says.contains("one votes"), "{says}");

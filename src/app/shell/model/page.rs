@@ -175,11 +175,7 @@ impl Page {
     /// The text of the notice, and that of its button.
     pub(crate) fn notice_text(&self) -> Option<(String, Option<&'static str>)> {
         let notice = self.notice.as_ref()?;
-        let (general_text, button_label) = (language().notice_text(notice), language().notice_button(notice));
-        // If playback failed to skip to a condition, such as the next commit, prefer its specific explanation.
-        let skip_failure =
-            self.playback.skip_failure.clone().filter(|_| matches!(notice, Notice::NotYet(_) | Notice::Never));
-        Some((skip_failure.unwrap_or(general_text), button_label))
+        Some((language().notice_text(notice), language().notice_button(notice)))
     }
 
     /// The current time of the run or the imported log.

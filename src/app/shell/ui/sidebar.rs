@@ -190,7 +190,9 @@ pub fn sidebar(
     let content = match (page.runs.progress(), page.runs.current()) {
         (Some(progress), _) => replay_progress(progress, &on_runs_msg),
         (None, CurrentRun::Opening) => html! {},
-        (None, CurrentRun::InvalidLink(error)) => bad_link(error, page.runs.has_back(&Browser), &on_runs_msg),
+        (None, CurrentRun::InvalidLink(error)) => {
+            bad_link(error, page.runs.has_back(&Browser), &on_runs_msg, &callbacks.effect.reform(Effect::Begin))
+        }
         (None, CurrentRun::Shown(_)) if page.view_state.overlay() == Overlay::NewCluster => {
             html! { <p class="says">{ label!("page-new-cluster-preview") }</p> }
         }

@@ -5,7 +5,7 @@
 //! therefore follows the run's events by time, node and name, not by position.
 
 use super::history::HISTORY_EVENTS_MAX;
-use super::queues::{ExecutorSnapshot, Executors};
+use super::queues::ExecutorSnapshot;
 use crate::raft::ExecutorMode;
 use crate::session::Session;
 use crate::sim::{Command, Digests, EventName, NextEvent, Placed, Sim, TraceEvent, TraceEventKind};

@@ -2,9 +2,10 @@
 //! protocol's own names, such as `currentTerm` in Raft and `leaderEpoch` in KRaft.
 
 use crate::app::common::view::flights::{find_flight, message_of};
-use crate::app::common::view::wording::{self, language};
+use crate::app::common::view::wording;
+use crate::app::common::view::wording::language;
 use crate::executor::MICROS_PER_MILLI;
-use crate::raft::{Payload, Replica, ReplicaId, Value, Verdict};
+use crate::raft::{Payload, Replica, ReplicaId, Value};
 use crate::session::Session;
 use crate::sim::{EventName, NetworkMessage, Sim, TraceEvent, TraceEventKind};
 use crate::text::{Field, Phrases};

@@ -31,6 +31,12 @@ pub(super) fn with_question(mut run: Run, question_draft: &str, is_answering: bo
     run
 }
 
+/// The link to this moment of a run. `address` is that of the page.
+pub fn run_link(session: &Session, address: &str) -> String {
+    let run = with_question(session.run(), "", /* is_answering */ false);
+    changed_url(address, |route| route.fragment = run.to_link())
+}
+
 /// The texts that can be copied for a lesson: the link to its chapter, the same link with hidden answers for a class,
 /// and the student's answers with a link to the run.
 #[must_use]
@@ -43,8 +49,7 @@ pub fn lesson(course: &Course, session: &Session, address: &str) -> [String; 3] 
             Some((index + 1, wording::plain(session, &answer_text)))
         })
         .collect();
-    let run = with_question(session.run(), "", /* is_answering */ false);
-    let run_link = changed_url(address, |route| route.fragment = run.to_link());
+    let run_link = run_link(session, address);
     let mut result_text =
         format!("{} {run_link}", language().lesson_result(course.title(), variant_number, &student_answers));
     if let Some([hints, solutions]) = course.help().map(|help| help.counts()).filter(|&counts| counts != [0, 0]) {

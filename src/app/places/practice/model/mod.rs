@@ -4,8 +4,8 @@ mod attempt;
 pub mod board;
 mod card;
 pub mod draft;
-mod explanation;
-mod fields;
+pub mod explanation;
+pub mod fields;
 pub mod logs;
 pub mod progress;
 pub mod prompt;
@@ -14,15 +14,12 @@ mod request;
 pub mod review;
 pub mod run_score;
 pub mod state;
-mod statement;
+pub mod statement;
 
 pub use attempt::{AnswerMsg, Attempt};
-pub use explanation::explanation;
-pub use fields::{Control, Input, inputs, rule_wording};
-
-pub use progress::{Progress, Score};
-pub use request::{PARAMETERS, Request, WORKSHEET_MAX};
-pub use statement::{Exhibit, LogRow, exhibits, instructions, kind_name, kind_question};
+pub use fields::rule_wording;
+pub use request::Request;
+pub use statement::{kind_name, kind_question};
 
 #[cfg(test)]
 pub mod tests;

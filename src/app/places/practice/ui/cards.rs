@@ -3,7 +3,8 @@
 use crate::app::common::ui::address;
 use crate::app::common::ui::browser::Browser;
 use crate::app::common::ui::button::{Button, ButtonKind};
-use crate::app::places::practice::model::{Progress, Request, kind_name, kind_question};
+use crate::app::places::practice::model::progress::Progress;
+use crate::app::places::practice::model::{Request, kind_name, kind_question};
 use crate::label;
 use crate::practice::Kind;
 use yew::prelude::*;

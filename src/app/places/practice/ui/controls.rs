@@ -4,9 +4,10 @@
 use crate::app::common::ui::button::{Button, ButtonKind};
 use crate::app::common::ui::controls::click_handler;
 use crate::app::places::practice::model::draft::Edit;
+use crate::app::places::practice::model::fields::{Control, Input, inputs};
 use crate::app::places::practice::model::prompt::{field_help, hint, number_options};
 use crate::app::places::practice::model::review::rule_name;
-use crate::app::places::practice::model::{AnswerMsg, Attempt, Control, Input, inputs};
+use crate::app::places::practice::model::{AnswerMsg, Attempt};
 use crate::label;
 use crate::practice::{Field, Kind};
 use yew::prelude::*;

@@ -1,13 +1,13 @@
 //! Renders what follows an answer in *Practice*: the solution, the rule that explains it, and the student's scores.
 
 use super::controls::single_click_handler;
-use crate::app::common::ui::address;
-use crate::app::common::ui::browser::{self, Browser};
+use crate::app::common::ui::browser::Browser;
 use crate::app::common::ui::button::{Button, ButtonKind};
-use crate::app::places::practice::model::progress::missed_rules;
-use crate::app::places::practice::model::{
-    AnswerMsg, Attempt, Control, Progress, Score, explanation, inputs, review, rule_wording,
-};
+use crate::app::common::ui::{address, browser};
+use crate::app::places::practice::model::explanation::explanation;
+use crate::app::places::practice::model::fields::{Control, inputs};
+use crate::app::places::practice::model::progress::{Progress, Score, missed_rules};
+use crate::app::places::practice::model::{AnswerMsg, Attempt, review, rule_wording};
 use crate::label;
 use crate::practice::{Kind, Problem};
 use crate::raft::checks::ProtocolRule;

@@ -38,7 +38,7 @@ use crate::app::stage::toolbar::model::{ToolbarContent, buttons};
 use crate::label;
 use crate::session::Session;
 use crate::sim::TraceEventKind;
-use std::sync::Arc;
+use std::rc::Rc;
 
 pub struct RunSource<'a> {
     pub context: RunContext<'a>,
@@ -236,7 +236,7 @@ impl Source for RunSource<'_> {
         let moves = if self.context.has_authors_moves() {
             self.named_moves.of(session, self.run_generation)
         } else {
-            Arc::default()
+            Rc::default()
         };
         Some(Timeline::of_run(
             session,

@@ -2,7 +2,7 @@
 
 use super::lessons::{restart, time_out};
 use super::tab::BrowserTab;
-use crate::app::panels::share::model::links::links;
+use crate::app::panels::share::model::links::question_chapter;
 use crate::app::places::assignments::model::assignment::{Assignment, challenge_key};
 use crate::app::places::assignments::model::solve::SolveMsg;
 use crate::app::places::assignments::model::state::AssignmentMsg;
@@ -130,8 +130,10 @@ fn retrying_discards_the_stored_attempt() {
 
 #[test]
 fn a_goal_keeps_its_note_and_its_attempt() {
-    let note = "Use at most three crashes".into();
-    let [link, _] = links(BrowserTab::sandbox().page().session().unwrap(), "?goal=no-majority", &note);
+    let note = "Use at most three crashes";
+    let mut run = BrowserTab::sandbox().page().session().unwrap().run();
+    run.chapters.extend(question_chapter(run.position, note));
+    let link = format!("?goal=no-majority#{}", run.to_link());
     let mut tab = BrowserTab::open(&link);
     tab.crash(1);
     let attempt = tab.moment();

@@ -1,7 +1,7 @@
 //! Renders the regions that show a run: the toolbar, the cluster view, the list of steps, the footer with the timeline,
 //! and the panels. It also selects the CSS grid that arranges them, and renders the printed sheet.
 
-use super::Root;
+use super::{PanelContent, Root};
 use crate::app::common::ui::browser;
 use crate::app::common::ui::local_link::local_link_warning;
 use crate::app::common::view::wording::language;
@@ -153,7 +153,8 @@ impl Root {
     }
 
     pub(super) fn panels(&self) -> Html {
-        let Self { arrangement, contents, sizes, callbacks, .. } = self;
+        let Self { sizes, callbacks, .. } = self;
+        let PanelContent { arrangement, contents, .. } = &self.panels.content;
         let page = self.app.page();
         Panels {
             run: page.context(),
@@ -225,7 +226,7 @@ impl Root {
             session,
             &TableOptions { width_rem: PRINT_WIDTH_REM, withheld, ..TableOptions::default() },
         ));
-        let [link, _] = links::links(session, &browser::shared_address(), &QuestionDraft::default());
+        let link = links::run_link(session, &browser::shared_address());
         html! {
             <section class="sheet">
                 <p>

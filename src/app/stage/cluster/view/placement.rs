@@ -1,7 +1,5 @@
 //! The points, areas and node measures of the cluster view. Lengths are CSS pixels, and `rem` is the root font size.
 
-/// A node with at least this radius has room for all its parts.
-pub const FULL_RADIUS: f64 = 46.0;
 /// Below this radius the word for the role does not fit inside a node.
 pub const SMALL_RADIUS: f64 = 31.0;
 /// Below this radius, in rem, a node shows its role by shape alone.

@@ -10,7 +10,7 @@ use super::moment::ExactMoment;
 use super::next_task::TaskMoves;
 use super::recorded::{RecordedMove, TravellingWave, actions_ahead};
 use super::round::Round;
-use super::skip::{Skip, SkipFailure, Target};
+use super::skip::{Skip, Target};
 use super::speed::{TICK_MAX_MS, adaptive_speed, change_pause_ms, reading_ms, reading_ms_for_words, to_f64};
 use super::stepping::{step_back, step_back_over_repeats, step_forward, step_over_repeats};
 use super::watching::Watching;
@@ -156,8 +156,6 @@ pub struct PlaybackState {
     /// Whether every event on the way to a position must be seen.
     pub(crate) forbids_fast_forward: bool,
     last_skip: Option<Skip>,
-    /// Why that skip has failed.
-    pub(crate) skip_failure: Option<String>,
     /// Set if the run is seen through one node. Steps and pauses are then limited to the events of that node.
     pub(crate) viewer: Option<ReplicaId>,
     /// The pauses in which the user reads a node's speech bubble.
@@ -396,8 +394,8 @@ impl PlaybackState {
     pub(crate) fn run_next_task(&mut self, session: &mut Session, node: ReplicaId) -> Option<Notice> {
         self.stop();
         self.is_single = true;
-        self.skip_failure = Some(self.task_moves.run_next(session, node).err()?);
-        Some(if session.is_full() { Notice::Full } else { Notice::Never })
+        let reason = self.task_moves.run_next(session, node).err()?;
+        Some(if session.is_full() { Notice::Full } else { Notice::Never(reason) })
     }
 
     /// Starts a skip, which can be undone like an action.
@@ -581,9 +579,7 @@ impl PlaybackState {
         }
         let failure = skip.run_frame(session).break_value()?;
         self.stop();
-        let SkipFailure { notice, explanation: text } = failure?;
-        self.skip_failure = text;
-        Some(notice)
+        failure
     }
 
     const fn is_fast(&self) -> bool {

@@ -33,13 +33,6 @@ pub(super) struct Skip {
     limit_us: u64,
 }
 
-pub(super) struct SkipFailure {
-    pub notice: Notice,
-    /// Says what prevented the target. It is separate because [`Notice`] is a released type, which cannot get new
-    /// fields.
-    pub explanation: Option<String>,
-}
-
 impl Skip {
     pub const fn new(target: Target, session: &Session) -> Self {
         Self { target, start_position: session.position(), start_us: session.playhead_us(), limit_us: FIRST_LIMIT_US }
@@ -69,7 +62,7 @@ impl Skip {
     /// violation, `Break(Some(_))` if the skip has failed, and otherwise `Continue`.
     ///
     /// The caller must have called [`Session::mark_place`] at the start, because a failure returns there.
-    pub fn run_frame(self, session: &mut Session) -> ControlFlow<Option<SkipFailure>> {
+    pub fn run_frame(self, session: &mut Session) -> ControlFlow<Option<Notice>> {
         let violations_before = session.sim().violations().len();
         for _ in 0..SEARCH_STEPS_PER_FRAME {
             let mut step_within_limit = || session.next_due_us() <= self.end_us() && session.step();
@@ -97,16 +90,13 @@ impl Skip {
 
     /// Explains why the skip has ended without reaching its target. A session is *full* once it has the most steps that
     /// a run may have.
-    fn failure(self, session: &Session) -> SkipFailure {
-        let fail_with = |text, can_wait| SkipFailure {
-            notice: if can_wait { Notice::NotYet(self.limit_us) } else { Notice::Never },
-            explanation: Some(wording::plain(session, &text)),
+    fn failure(self, session: &Session) -> Notice {
+        let fail_with = |sentence, can_wait| {
+            let text = wording::plain(session, &sentence);
+            if can_wait { Notice::NotYet(text) } else { Notice::Never(text) }
         };
         if session.position() == self.start_position && (session.is_full() || session.next_due_us() == NEVER) {
-            return SkipFailure {
-                notice: if session.is_full() { Notice::Full } else { Notice::NothingLeft },
-                explanation: None,
-            };
+            return if session.is_full() { Notice::Full } else { Notice::NothingLeft };
         }
         if session.is_full() {
             return fail_with(tr!("skip-full"), false);

@@ -5,7 +5,7 @@
 
 use super::lesson_player::LessonPlayer;
 use crate::label;
-use crate::lesson::beat::{Beat, sentences};
+use crate::lesson::beat::Beat;
 use crate::lesson::{Stage, StudentResponse};
 use crate::session::Session;
 
@@ -45,11 +45,7 @@ impl<'a> Passage<'a> {
     /// beat and is left out.
     pub fn texts(self) -> Vec<&'a str> {
         let prose = self.text.split_once(&label!("lessons-rule")).map_or(self.text, |(prose, _)| prose);
-        let lines: Vec<&str> = prose.trim().lines().collect();
-        // A program may supply a lesson in the format of version 1.6, with one sentence per beat and no line breaks.
-        let mut texts = if lines.len() < self.beats.len() { sentences(prose) } else { lines };
-        texts.truncate(self.index + 1);
-        texts
+        prose.trim().lines().take(self.index + 1).collect()
     }
 }
 

@@ -54,8 +54,6 @@ pub enum RunsMsg {
     OpenText(String),
     /// Continues or cancels a long replay.
     ConfirmReplay(bool),
-    /// Starts a new run.
-    Begin(Box<Run>),
     /// Returns to the user's own run, or to the previous one.
     Back,
     /// Opens a saved run by its id.
@@ -223,7 +221,6 @@ impl Runs {
             RunsMsg::Address(fragment) => self.open_fragment(&fragment, environment),
             RunsMsg::OpenText(text) => self.open_text(&text, environment),
             RunsMsg::ConfirmReplay(should_continue) => self.confirm_replay(should_continue, environment),
-            RunsMsg::Begin(run) => Some(self.start(*run, environment)),
             RunsMsg::Back => self.go_back(environment),
             RunsMsg::OpenSaved(id) => self.open_saved(store::load(&id, environment)?, Source::Input, environment),
             RunsMsg::DeleteSaved(id) => {

@@ -5,6 +5,7 @@ use crate::app::common::view::wording::language;
 use crate::app::stage::saved_runs::model::current::RunsMsg;
 use crate::app::stage::saved_runs::model::opening::Progress;
 use crate::label;
+use crate::scenario::Run;
 use crate::scenario::link::LinkError;
 use yew::prelude::*;
 
@@ -37,10 +38,14 @@ pub fn replay_progress(
 }
 
 /// Shows why a link is invalid. No other run is shown instead.
-pub fn bad_link(error: &LinkError, has_previous_run: bool, send: &Callback<RunsMsg>) -> Html {
+pub fn bad_link(
+    error: &LinkError,
+    has_previous_run: bool,
+    send: &Callback<RunsMsg>,
+    on_begin: &Callback<Box<Run>>,
+) -> Html {
     let (heading, explanation) = language().invalid_link(error);
-    let start_default_run =
-        send.reform(|_: MouseEvent| RunsMsg::Begin(Box::new(crate::scenario::Run::newcomer().into_new_run())));
+    let start_default_run = on_begin.reform(|_: MouseEvent| Box::new(Run::newcomer().into_new_run()));
     html! {
         <div role="alert">
             <h1 class="headline" tabindex="-1">{ heading }</h1>

@@ -11,7 +11,8 @@ use crate::milestone::{Milestone, summarise};
 use crate::moves::{MoveKind, Series, SeriesKind, moves_between, series_at, series_of};
 use crate::session::Session;
 use crate::sim::{Command, Placed};
-use std::sync::{Arc, Mutex, PoisonError};
+use std::cell::RefCell;
+use std::rc::Rc;
 
 /// A run with more actions was made by a program. Naming its rounds would take long, and no timeline has room for them.
 const ACTIONS_MAX: usize = 10_000;
@@ -113,7 +114,7 @@ fn named_moves_of(session: &Session, series: Series<'_>) -> Vec<NamedMove> {
 /// The moves, and the version of the run that they describe.
 #[derive(Debug, Default)]
 struct Memory {
-    moves: Arc<[NamedMove]>,
+    moves: Rc<[NamedMove]>,
     run_generation: u64,
     language_code: &'static str,
     actions: Vec<Placed>,
@@ -122,19 +123,18 @@ struct Memory {
 /// Remembers the names, because a round has to be replayed to get one.
 #[derive(Clone, Debug, Default)]
 pub struct NamedMoves {
-    /// Unlike a `RefCell`, a `Mutex` lets the released `Page` stay unwind-safe.
-    memory: Arc<Mutex<Memory>>,
+    memory: Rc<RefCell<Memory>>,
 }
 
 impl NamedMoves {
     /// All moves, including those after the present. `run_generation` changes when another run opens.
-    pub fn of(&self, session: &Session, run_generation: u64) -> Arc<[NamedMove]> {
+    pub fn of(&self, session: &Session, run_generation: u64) -> Rc<[NamedMove]> {
         let actions = session.actions();
         let actions = &actions[..actions.partition_point(|action| action.step < session.length())];
         if actions.len() > ACTIONS_MAX {
-            return Arc::default();
+            return Rc::default();
         }
-        let memory = &mut *self.memory.lock().unwrap_or_else(PoisonError::into_inner);
+        let memory = &mut *self.memory.borrow_mut();
         let language_code = language().code();
         if memory.run_generation != run_generation || memory.language_code != language_code {
             *memory = Memory { run_generation, language_code, ..Memory::default() };
@@ -149,7 +149,7 @@ impl NamedMoves {
             memory.moves = kept.chain(new_series.flat_map(|series| named_moves_of(session, series))).collect();
             actions.clone_into(&mut memory.actions);
         }
-        Arc::clone(&memory.moves)
+        Rc::clone(&memory.moves)
     }
 }
 

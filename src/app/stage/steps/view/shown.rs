@@ -4,8 +4,9 @@ use super::list::{ListedStep, Names, StepFilter, extend_list};
 use crate::app::common::view::wording::language;
 use crate::session::Session;
 use crate::sim::Placed;
+use std::cell::RefCell;
 use std::collections::BTreeSet;
-use std::sync::{Arc, Mutex, PoisonError};
+use std::rc::Rc;
 
 /// The names, and the version of the run that they describe.
 #[derive(Debug, Default)]
@@ -36,8 +37,7 @@ impl Memory {
 
 #[derive(Clone, Debug, Default)]
 pub struct ShownSteps {
-    /// Unlike a `RefCell`, a `Mutex` lets the released `Page` stay unwind-safe.
-    memory: Arc<Mutex<Memory>>,
+    memory: Rc<RefCell<Memory>>,
 }
 
 /// The last position at which two versions of a run agree.
@@ -60,7 +60,7 @@ impl ShownSteps {
         filter: StepFilter,
         idle_name: Option<String>,
     ) -> Vec<ListedStep> {
-        let memory = &mut *self.memory.lock().unwrap_or_else(PoisonError::into_inner);
+        let memory = &mut *self.memory.borrow_mut();
         let language_code = language().code();
         if memory.run_generation != run_generation || memory.language_code != language_code {
             *memory = Memory { run_generation, language_code, ..Memory::default() };

@@ -5,7 +5,6 @@ use super::scale::Scale;
 use crate::app::stage::steps::view::moves::NamedMove;
 use crate::session::Session;
 use std::rc::Rc;
-use std::sync::Arc;
 
 #[derive(Clone, Debug, Default)]
 pub struct Timeline {
@@ -21,7 +20,7 @@ pub struct Timeline {
 }
 
 impl Timeline {
-    pub fn of_run(session: &Session, mut moves: Arc<[NamedMove]>, hides_future: bool) -> Self {
+    pub fn of_run(session: &Session, mut moves: Rc<[NamedMove]>, hides_future: bool) -> Self {
         let position = session.position();
         let mut known_us = session.known_us();
         if hides_future {

@@ -4,7 +4,7 @@
 //! them, places are times.
 
 use crate::app::stage::steps::view::moves::NamedMove;
-use std::sync::Arc;
+use std::rc::Rc;
 
 /// This many moves get as much room as all the time of their run.
 const MOVES_PER_RUN_LENGTH: u64 = 20;
@@ -22,14 +22,14 @@ pub enum Target<'a> {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Scale {
     /// All moves of the run; none if no move needs room.
-    pub moves: Arc<[NamedMove]>,
+    pub moves: Rc<[NamedMove]>,
     /// The indexes of the moves that have room.
     widened: Vec<usize>,
     room_us: u64,
 }
 
 impl Scale {
-    pub fn new(moves: Arc<[NamedMove]>, run_length_us: u64) -> Self {
+    pub fn new(moves: Rc<[NamedMove]>, run_length_us: u64) -> Self {
         let needs_room = |&index: &usize| {
             let neighbours = moves[..index].last().into_iter().chain(moves.get(index + 1));
             moves[index].delivers_several() || neighbours.into_iter().any(|other| other.at_us == moves[index].at_us)

@@ -1,8 +1,10 @@
 //! Problems use only Figure 2 of the paper, so a student may not have met any extension of it yet.
 
 use crate::app::places::practice::model::board::Board;
+use crate::app::places::practice::model::explanation::explanation;
 use crate::app::places::practice::model::prompt::{field_help, field_question, hint, situation};
-use crate::app::places::practice::model::{AnswerMsg, Attempt, explanation, instructions, rule_wording};
+use crate::app::places::practice::model::statement::instructions;
+use crate::app::places::practice::model::{AnswerMsg, Attempt, rule_wording};
 use crate::practice::{Kind, Problem};
 
 /// The beginnings of the words that name an extension.

@@ -1,6 +1,6 @@
 //! Solves problems from their displayed statements alone, by a literal reading of Figure 2 and without the engine.
 
-use crate::app::places::practice::model::{Exhibit, LogRow};
+use crate::app::places::practice::model::statement::{Exhibit, LogRow};
 use crate::practice::Kind;
 
 const NODE: usize = 0;

@@ -2,7 +2,8 @@
 
 use crate::app::common::model::environment::PageEnvironment;
 use crate::app::common::model::test_storage::Storage;
-use crate::app::places::practice::model::{Progress, Request};
+use crate::app::places::practice::model::Request;
+use crate::app::places::practice::model::progress::Progress;
 use crate::practice::{Case, Kind, Problem};
 
 const KEY: &str = "practice.1.vote.raft-current-term";

@@ -1,6 +1,7 @@
 //! Properties of the generated problems.
 
-use crate::app::places::practice::model::{exhibits, explanation};
+use crate::app::places::practice::model::explanation::explanation;
+use crate::app::places::practice::model::statement::exhibits;
 use crate::app::shell::model::tests::practice::figure_2::solve;
 use crate::practice::{Case, Delivery, Kind, Message, NodeState, Problem, Question};
 use crate::raft::{ReplicaId, RoleKind, Verdict};

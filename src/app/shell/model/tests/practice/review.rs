@@ -2,7 +2,7 @@
 
 use crate::app::common::model::environment::PageEnvironment;
 use crate::app::common::model::test_storage::Storage;
-use crate::app::places::practice::model::Progress;
+use crate::app::places::practice::model::progress::Progress;
 use crate::practice::{Case, Kind, Problem, Question};
 
 type Values = Vec<Vec<u64>>;

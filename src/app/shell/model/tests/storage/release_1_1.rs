@@ -4,7 +4,7 @@
 use crate::app::common::model::test_storage::Origin;
 use crate::app::panels::documents::model::state::DocumentMsg;
 use crate::app::panels::walkthrough::model::editor::AuthorMsg;
-use crate::app::places::practice::model::Progress;
+use crate::app::places::practice::model::progress::Progress;
 use crate::app::shell::model::page::Page;
 use crate::app::shell::model::tests::Visit;
 use crate::app::stage::run::model::lesson_player::finished_lessons;

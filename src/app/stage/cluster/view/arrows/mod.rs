@@ -4,7 +4,7 @@
 //! Every message on a link gets an arrow or is counted. Its route stays in place, and its head, its mark and any words
 //! travel along it.
 
-mod arrow;
+pub mod arrow;
 mod label_texts;
 pub mod labels;
 mod marks;

@@ -30,8 +30,8 @@ use crate::app::stage::saved_runs::model::current::Runs;
 use crate::lesson::Lesson;
 use crate::text::Notice;
 
-/// Mutable access to the run and the state around it. The parts are borrowed, because they are public fields of the
-/// released page type and cannot move here.
+/// Mutable access to the run and the state around it. The parts are borrowed from the page, whose other features read
+/// them too.
 pub struct RunControl<'a> {
     pub runs: &'a mut Runs,
     pub playback: &'a mut PlaybackState,

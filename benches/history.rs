@@ -68,8 +68,7 @@ mod native {
     fn measure_long() {
         let before = resident();
         let links = LinkConditions { latency_min_us: 500, latency_max_us: 1_500, ..LinkConditions::default() };
-        let mut run = Run::default();
-        run.links = links;
+        let run = Run { links, ..Run::default() };
         let mut session = Session::from_run(run).expect("a good record");
         session.act(Command::AddClient { options: ClientOptions::default() }).expect("there is room");
         session.act(Command::SetRate { client: 0, every_us: 10_000 }).expect("it is there");

@@ -10,7 +10,7 @@ mod native {
     use crate::size::{is_tiny, sized};
     use cpu_time::ProcessTime;
     use peak_alloc::PeakAlloc;
-    use raftwerk::reports::logs::report;
+    use raftwerk::internal::report::log_report as report;
     use raftwerk::trace::Importer;
     use std::fs::{self, File};
     use std::io::{BufWriter, Write};

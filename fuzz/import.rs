@@ -1,8 +1,9 @@
 //! Runs arbitrary logs and patterns through the importer and everything that displays its result. Shared by the fuzz
 //! targets and `tests/formats/trace/mutations.rs`.
 
-use raftwerk::reports::logs::ImportedLogs;
-use raftwerk::reports::{PlaybackMsg, logs};
+use raftwerk::internal::page::logs::ImportedLogs;
+use raftwerk::internal::page::{PlaybackMsg, logs};
+use raftwerk::internal::report::log_report;
 use raftwerk::trace::{Importer, Replay, Verdict};
 
 /// A form feed separates files. Returns the codes of the violations, if anything was imported.
@@ -15,7 +16,7 @@ pub fn import(logs: &[u8], patterns: &str) -> Option<Vec<&'static str>> {
     });
     let (import, mut codes) = (import.ok()?, Vec::new());
     assert!(import.understood + import.rejected <= import.lines);
-    for section in logs::report(&import) {
+    for section in log_report(&import) {
         assert!(section.faults.iter().all(|finding| finding.evidence.last() == Some(&finding.at)));
         codes.extend(section.faults.iter().map(|finding| finding.code));
     }

@@ -3,7 +3,7 @@
 
 #[cfg(target_arch = "wasm32")]
 mod worker {
-    use raftwerk::reports::logs::Imported;
+    use raftwerk::internal::page::logs::Imported;
     use std::io::{self, BufReader, Read};
     use wasm_bindgen::prelude::*;
 
@@ -39,7 +39,7 @@ mod worker {
     /// The results in a mail or a mailbox, as JSON.
     #[wasm_bindgen(js_name = readMail)]
     pub fn read_mail(bytes: &[u8]) -> String {
-        serde_json::to_string(&raftwerk::entry::read_mail(bytes)).unwrap_or_default()
+        serde_json::to_string(&raftwerk::internal::entry::read_mail(bytes)).unwrap_or_default()
     }
 }
 

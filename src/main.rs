@@ -2,7 +2,7 @@
 
 #[cfg(target_arch = "wasm32")]
 mod exports {
-    use raftwerk::entry;
+    use raftwerk::internal::entry;
     use wasm_bindgen::prelude::*;
 
     #[wasm_bindgen(js_name = loadLanguage)]

@@ -305,13 +305,12 @@ fn feature<T: AsRef<str>>(path: &[T]) -> Option<&[T]> {
     path.get(..if is_single { 2 } else { 3 }).filter(|_| path[0].as_ref() == "app")
 }
 
-/// The layer of a file or an item. The package uses only projections.
+/// The layer of a file or an item of `app`.
 fn layer(path: &[&str]) -> Layer {
     match feature(path).map(|feature| &path[feature.len()..]) {
         // A feature imported as a whole gives access to its components.
         Some([] | ["ui", ..]) => Layer::Ui,
         Some(["view", ..]) => Layer::View,
-        _ if path[0] == "api" => Layer::View,
         _ => Layer::Model,
     }
 }
@@ -449,9 +448,9 @@ fn crate_as_module(folder: &str, module: &str) -> Files {
     files_with_roots(&[folder]).into_iter().map(nest).collect()
 }
 
-/// The sources without `lib.rs`, which belongs to no module.
+/// The sources without `lib.rs` and `internal.rs`, which only re-export the modules.
 fn files_in(folders: &[&str]) -> Files {
-    files_with_roots(folders).into_iter().filter(|(parts, _)| parts != &["lib"] && parts != &["compat"]).collect()
+    files_with_roots(folders).into_iter().filter(|(parts, _)| parts != &["lib"] && parts != &["internal"]).collect()
 }
 
 fn files_with_roots(folders: &[&str]) -> Files {
@@ -476,8 +475,6 @@ fn every_module_imports_only_the_modules_that_it_is_allowed_to() {
     let wrong = files().into_iter().flat_map(|(here, source)| {
         let parts: Vec<&str> = here.iter().map(String::as_str).collect();
         let name = here.join("/");
-        // A module may re-export the former names of its own items.
-        let source = source.replace(&format!("pub use crate::compat::{}::*;", parts[parts.len() - 1]), "");
         faults(parts[0], &parts, &source).into_iter().map(move |fault| format!("{name}: {fault}"))
     });
     let wrong: Vec<String> = wrong.collect();
@@ -543,13 +540,13 @@ fn a_planted_violation_is_found() {
 #[test]
 fn paths_inside_macros_are_checked() {
     let seen = |body: &str| !faults("sim", &["sim", "trace"], &format!("fn f() {{ {body} }}")).is_empty();
-    assert!(seen(r#"says!("{}", crate::text::name(1))"#));
+    assert!(seen(r#"format!("{}", crate::text::name(1))"#));
     assert!(seen("html! { <p class={super::super::text::class()} /> }"));
     assert!(seen("vec![Line { text: crate::text::TEXT }]"));
     assert!(seen("wrap! { use crate::{raft::Log, app::Scene}; }"));
     assert!(seen("vec![web_sys::window()]"));
     assert!(seen("vec![1 as f64]"));
-    assert!(!seen(r#"says!("crate::text", self.text, crate::raft::id(text))"#));
+    assert!(!seen(r#"format!("crate::text", self.text, crate::raft::id(text))"#));
 
     let file = |name: &str, other: &str| (vec!["sim".into(), name.into()], format!("m!(super::{other}::f());"));
     assert_eq!(import_cycles(&[file("one", "two"), file("two", "one")].into()).len(), 2);

@@ -4,12 +4,13 @@
 use crate::input;
 use crate::output::print_diagnostic;
 use anyhow::{Context, Result, bail};
-use raftwerk::experiment::Design;
-use raftwerk::reports::content::Content;
-use raftwerk::reports::{content, finding};
+use raftwerk::internal::document::content;
+use raftwerk::internal::document::content::Content;
+use raftwerk::internal::experiment::Design;
+use raftwerk::internal::report::finding;
+use raftwerk::internal::setup::{Column, Table, evaluate};
 use raftwerk::scenario::{Run, link, read_json};
 use raftwerk::session::Session;
-use raftwerk::setup::{Column, Table, evaluate};
 use std::path::Path;
 
 /// Twice the JSON reader's limit, to allow for UTF-16.

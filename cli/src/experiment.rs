@@ -5,7 +5,7 @@ use crate::document::Document;
 use crate::output::{Output, Verdict, new_progress_bar};
 use anyhow::Result;
 use clap::builder::{PossibleValuesParser, TypedValueParser};
-use raftwerk::experiment::{
+use raftwerk::internal::experiment::{
     Design, Distribution, Ending, Measure, Preset, Report, Setting, Study, Summary, Sweep, SweepInterval, Trial,
 };
 use raftwerk::raft::Family;

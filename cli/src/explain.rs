@@ -10,13 +10,13 @@ use crate::document::Document;
 use crate::output::{Output, Verdict, new_progress_bar};
 use anyhow::{Context, Result, bail, ensure};
 use clap::builder::{PossibleValuesParser, TypedValueParser};
-use raftwerk::cause::Topic;
+use raftwerk::internal::cause::Topic;
+use raftwerk::internal::report;
+use raftwerk::internal::setup::history::ATTEMPTS_MAX;
+use raftwerk::internal::setup::{Column, Row, Table};
 use raftwerk::raft::{Family, REPLICAS_MAX};
-use raftwerk::reports;
 use raftwerk::scenario::Run;
 use raftwerk::session::Session;
-use raftwerk::setup::history::ATTEMPTS_MAX;
-use raftwerk::setup::{Column, Row, Table};
 use serde_json::Value;
 use std::path::{Path, PathBuf};
 
@@ -43,7 +43,7 @@ pub(crate) struct OutcomesArgs {
     #[command(flatten)]
     moment: MomentArgs,
     /// The number of random continuations that the shares come from
-    #[arg(long, value_name = "N", default_value_t = raftwerk::outcome::RUNS)]
+    #[arg(long, value_name = "N", default_value_t = raftwerk::internal::outcome::RUNS)]
     #[arg(value_parser = clap::value_parser!(u32).range(..=10_000))]
     runs: u32,
 }
@@ -86,7 +86,7 @@ pub(crate) fn why(args: &WhyArgs, output: &mut Output) -> Result<Verdict> {
         while session.has_future() && session.step() {}
     }
     let report =
-        reports::stable_causes(&session, args.about).context("nothing of that kind has happened by this event")?;
+        report::stable_causes(&session, args.about).context("nothing of that kind has happened by this event")?;
     // The report's `links` are the events in its chain of causes, not URLs.
     let describe_event = |(number, chain_event): (u32, &Value)| {
         format!(
@@ -113,7 +113,7 @@ pub(crate) fn why(args: &WhyArgs, output: &mut Output) -> Result<Verdict> {
 }
 
 pub(crate) fn outcomes(args: &OutcomesArgs, output: &mut Output) -> Result<Verdict> {
-    let report = reports::outcomes(&args.moment.open()?, args.runs);
+    let report = report::outcomes(&args.moment.open()?, args.runs);
     let describe_outcome = |value: &Value| {
         let outcome_name = match json_str(&value["code"]) {
             "wins" => format!("Node {} wins", value["node"]),
@@ -152,7 +152,7 @@ fn load_table(logs: &[String], source: Option<&Path>) -> Result<Table> {
 
 pub(crate) fn history(args: &HistoryArgs, output: &mut Output) -> Result<Verdict> {
     let (table, progress_bar) = (load_table(&args.logs, args.table.as_deref())?, new_progress_bar(ATTEMPTS_MAX.into()));
-    let report = reports::history(&table, &mut |attempts| progress_bar.set_position(attempts.into()));
+    let report = report::history(&table, &mut |attempts| progress_bar.set_position(attempts.into()));
     drop(progress_bar);
     if matches!(json_str(&report["code"]), "invalid" | "unsupported") {
         bail!("{}", json_str(&report["text"]));

@@ -6,7 +6,7 @@ use crate::output::{Output, Verdict, print_diagnostic};
 use crate::page::default_url;
 use anyhow::{Result, ensure};
 use clap::{ValueEnum, value_parser};
-use raftwerk::reports::{MERMAID_MAX, export, last_fitting_end, mermaid_length, wording};
+use raftwerk::internal::report::{MERMAID_MAX, export, last_fitting_end, mermaid_length, wording};
 use raftwerk::scenario::POSITION_MAX;
 use raftwerk::session::Session;
 use serde_json::{Value, json};
@@ -215,7 +215,7 @@ pub(crate) fn violations(session: &Session) -> Vec<Violation> {
     // `property` returns a tuple whose first item is the name. Users count nodes from 1.
     let violations = session.sim().violations().iter().map(|violation| Violation {
         name: wording::phrases(session).property(violation.property).0.to_string(),
-        property: raftwerk::text::STABLE.for_run(session.sim()).property(violation.property).0.to_string(),
+        property: raftwerk::internal::text::STABLE.for_run(session.sim()).property(violation.property).0.to_string(),
         step: violation.step,
         node: violation.replica.0 + 1,
         text: wording::plain(session, &wording::violation(session, violation)),

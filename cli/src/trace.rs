@@ -3,9 +3,9 @@
 use crate::input;
 use crate::output::{Output, Verdict, new_progress_bar, print_diagnostic};
 use anyhow::{Context, Result, ensure};
-use raftwerk::reports::logs::{report, summary};
-use raftwerk::reports::{Citation, Finding, SectionReport};
-use raftwerk::text::stable_section_title;
+use raftwerk::internal::report::{Citation, Finding, SectionReport};
+use raftwerk::internal::report::{log_report as report, log_summary as summary};
+use raftwerk::internal::text::stable_section_title;
 use raftwerk::trace::{Import, Importer};
 use serde_json::{Value, json};
 use std::collections::BTreeSet;

@@ -1,7 +1,7 @@
 //! Three analyses of the JavaScript package: the events that caused the current state (`causes`), the ways in which an
 //! election can end (`outcomes`), and a run that leads to given logs and terms (`history`).
 //!
-//! This file only validates the arguments. The results come from [`crate::reports`], so the `raftwerk` command produces
+//! This file only validates the arguments. The results come from [`crate::report`], so the `raftwerk` command produces
 //! the same JSON.
 
 use super::{Simulation, error, from_js, to_js};
@@ -39,7 +39,7 @@ impl Simulation {
         let unknown_topic_error =
             |name: &str| error(Code::NoSuch.name(), "about", &format!("there is no topic “{name}”"));
         let topic = topic_name.map(|name| Topic::named(&name).ok_or_else(|| unknown_topic_error(&name))).transpose()?;
-        to_js(&crate::reports::stable_causes(&self.session, topic))
+        to_js(&crate::report::stable_causes(&self.session, topic))
     }
 
     /// Lists the ways in which the current or next election can end. To estimate how likely each is, it continues the
@@ -51,7 +51,7 @@ impl Simulation {
         if run_count > RUNS_MAX {
             return Err(error(Code::Range.name(), "runs", &format!("{run_count} is not between 0 and {RUNS_MAX}")));
         }
-        to_js(&crate::reports::outcomes(&self.session, run_count))
+        to_js(&crate::report::outcomes(&self.session, run_count))
     }
 }
 
@@ -91,5 +91,5 @@ pub fn history(nodes: NodeStatesValue) -> Result<HistoryValue, JsValue> {
     };
     let mut table = Table::empty(&Run::of(Family::PAPER));
     table.rows = nodes.into_iter().map(row).collect();
-    to_js(&crate::reports::history(&table, &mut |_| ()))
+    to_js(&crate::report::history(&table, &mut |_| ()))
 }

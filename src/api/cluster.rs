@@ -8,7 +8,7 @@ use super::shapes::{Asking, Client, Ends, Entry, Heard, Message, Node, NodeDisk,
 use super::{LIST_MAX, Simulation, StateValue, Whole, act_error, error, from_js, replica_id, to_js};
 use crate::moves::round::Waves;
 use crate::raft::{Fault, Log, PeerView, Probe, Replica, ReplicaId};
-use crate::reports::{fields, wording};
+use crate::report::{fields, wording};
 use crate::scenario::{Code, v1, v1::Big};
 use crate::session::{ActError, Session};
 use crate::sim::{self, ClientRequest, Command, DeliveryKey, EventName, Flight, Outcome, Sim, client_id};

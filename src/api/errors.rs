@@ -1,7 +1,7 @@
 //! The errors that the JavaScript package throws. Each is an `Error` named `RaftwerkError`, with a code and the path of
 //! the invalid field.
 
-use crate::reports::wording;
+use crate::report::wording;
 use crate::scenario::link::LinkError;
 use crate::scenario::{Code, InputError};
 use crate::session::{ActError, Session};

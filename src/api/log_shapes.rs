@@ -3,10 +3,10 @@
 //! These types copy the log checker's reports into plain data. Their names and comments become the package's TypeScript
 //! declarations. `traces.md` is the reference page of the log checker.
 //!
-//! The names are released API: a [`Judgement`] is the whole report, a [`Verdict`] in its `faults` is one violation, and
+//! A [`Judgement`] is the whole report, a [`Verdict`] in its `faults` is one violation, and
 //! [`Unread`] is an invalid line.
 
-use crate::reports::{Citation, CitedInterval, ElectionRow, Finding, HintRow, LastEvent, NodeEnding, SectionReport};
+use crate::report::{Citation, CitedInterval, ElectionRow, Finding, HintRow, LastEvent, NodeEnding, SectionReport};
 use serde::Serialize;
 use tsify::Tsify;
 

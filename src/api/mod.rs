@@ -18,7 +18,7 @@ mod tracing;
 use crate::executor::NEVER;
 use crate::explain::{Question, explain};
 use crate::raft::ReplicaId;
-use crate::reports::{code_and_args, costs, export, pending, wording};
+use crate::report::{code_and_args, costs, export, pending, wording};
 use crate::scenario::{Code, Run, command_from_wire, command_to_wire, link, read_json, run_to_wire, v1};
 use crate::session::{Condition, Difference, Search, Session};
 use crate::sim::{Command, EventName, inputs_of};
@@ -182,7 +182,7 @@ impl Simulation {
             node: v1::display_number(item.name.place()),
             from: if let EventName::Delivery { from, .. } = item.name { Some(v1::display_number(from)) } else { None },
             number: item.name.number(),
-            run_now: command_to_wire(Command::RunNow { event: item.name }.into()),
+            run_now: command_to_wire(Command::RunNow { event: item.name }),
         });
         to_js(&events.collect::<Vec<_>>())
     }
@@ -435,9 +435,9 @@ impl Simulation {
     }
 
     /// Performs an action. The package has no branches or undo, so it first discards those of the session.
-    fn act(&mut self, action: Command) -> Result<(), JsValue> {
+    fn act(&mut self, command: Command) -> Result<(), JsValue> {
         self.session.forget_others();
-        self.session.act(action.into()).map_err(|error| act_error(&self.session, &error))
+        self.session.act(command).map_err(|error| act_error(&self.session, &error))
     }
 
     /// Validates a condition, and converts its indexes from the protocol's numbering to offsets.

@@ -3,7 +3,7 @@
 
 use super::shapes::Noted;
 use crate::raft::{ReplicaId, RequestError};
-use crate::reports::{code_and_args, wording};
+use crate::report::{code_and_args, wording};
 use crate::session::Session;
 use crate::sim::{TraceEvent, TraceEventKind, disk_notes_of, inputs_of};
 use serde::Serialize;

@@ -3,7 +3,7 @@
 
 use super::log_shapes::{Judgement, Unread};
 use super::{error, to_js};
-use crate::reports::log_report;
+use crate::report::log_report;
 use crate::scenario::Code;
 use crate::text::stable_section_title;
 use crate::trace::{FileProblem, Importer, ReadError};

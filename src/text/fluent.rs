@@ -107,6 +107,7 @@ const GLOSSARY_MARKER: char = '\u{e100}';
 /// `tr!(for phrases, "id", count = 3)` in the language and rules of some [`Phrases`](crate::text::Phrases).
 ///
 /// A bare argument `node` is short for `node = node`. A `ReplicaId` or a `ReplicaSet` becomes a selectable name.
+#[doc(hidden)]
 #[macro_export]
 macro_rules! tr {
     (@value $name:ident) => { $name };
@@ -124,6 +125,7 @@ macro_rules! tr {
 }
 
 /// Like [`tr!`], but returns a `String`.
+#[doc(hidden)]
 #[macro_export]
 macro_rules! label {
     ($($message:tt)*) => {

@@ -31,6 +31,6 @@ pub use legend::{LegendSection, LegendSymbol};
 pub use notice::Notice;
 pub use phrases::{IntoArgument, Phrases, STABLE};
 use sentence::selectable;
-pub use sentence::{GlossaryTerm, Part, Referent, Sentence, capital, holes};
+pub use sentence::{GlossaryTerm, Part, Referent, Sentence, capital};
 pub use stable::stable_section_title;
 pub use terminology::Terminology;

@@ -62,46 +62,7 @@ pub struct Sentence {
     pub reference: &'static str,
 }
 
-/// Builds a sentence. Each `{}` of the template is replaced with the next argument: a subject, a number, a string or
-/// another sentence. The code does not compile if the numbers of `{}` and of arguments differ.
-#[macro_export]
-macro_rules! says {
-    ($template:literal $(, $part:expr)* $(,)?) => {{
-        // The right-hand side counts the arguments: it adds 1 for each, without evaluating it.
-        const { assert!($crate::text::holes($template) == 0 $(+ { let _ = stringify!($part); 1 })*) };
-        $crate::text::Sentence::of($template, [$($crate::text::Sentence::from($part)),*])
-    }};
-}
-
-/// Counts the `{}` placeholders in a template.
-#[must_use]
-pub const fn holes(template: &str) -> usize {
-    let bytes = template.as_bytes();
-    let (mut index, mut placeholder_count) = (0, 0);
-    while index + 1 < bytes.len() {
-        if bytes[index] == b'{' && bytes[index + 1] == b'}' {
-            placeholder_count += 1;
-        }
-        index += 1;
-    }
-    placeholder_count
-}
-
 impl Sentence {
-    /// Fills in a template. Use [`says!`](crate::says), which counts the arguments.
-    #[must_use]
-    pub fn of<const N: usize>(template: &'static str, arguments: [Self; N]) -> Self {
-        let mut sentence = Self::default();
-        let mut arguments = arguments.into_iter();
-        for (index, text) in template.split("{}").enumerate() {
-            if index > 0 {
-                sentence = sentence.and(arguments.next().unwrap_or_default());
-            }
-            sentence = sentence.and(text.into());
-        }
-        sentence
-    }
-
     /// Sets the reference: a section of the paper or a KIP.
     #[must_use]
     pub fn by(self, reference: &'static str) -> Self {
@@ -258,19 +219,31 @@ mod tests {
         Part::Subject(Referent::Nodes(ReplicaSet::only(ReplicaId(id))), format!("node {}", id + 1).into())
     }
 
+    fn text(words: &'static str) -> Sentence {
+        words.into()
+    }
+
     #[test]
-    fn arguments_replace_the_placeholders() {
-        let sentence = says!("{} votes for {}: {} of {}.", Sentence::from(node(0)).capital(), node(2), 2_u8, "three");
-        assert_eq!(sentence.plain(&[]), "Node 1 votes for node 3: 2 of three.");
-        assert_eq!(sentence.parts.len(), 4, "words that follow each other are one part: {sentence:?}");
+    fn text_that_follows_other_text_joins_its_part() {
+        let sentence = Sentence::from(node(0)).capital().and(text(" votes")).and(text(" for ")).and(node(2).into());
+        assert_eq!(sentence.plain(&[]), "Node 1 votes for node 3");
+        assert_eq!(sentence.parts.len(), 3, "{sentence:?}");
     }
 
     #[test]
     fn custom_names_replace_only_node_subjects() {
         let names = ["S1", "", "node 1"].map(str::to_owned);
         let two_nodes = Part::Subject(Referent::Nodes(ReplicaSet(0b101)), "nodes 1 and 3".into());
-        let sentence = says!("{}, {}, {} and “node 1”", node(0), node(1), two_nodes);
+        let parts = [node(0).into(), text(", "), node(1).into(), text(", "), two_nodes.into(), text(" and “node 1”")];
+        let sentence = parts.into_iter().reduce(Sentence::and).unwrap();
         assert_eq!(sentence.plain(&names), "S1, node 2, S1, node 1 and “node 1”");
+    }
+
+    #[test]
+    fn arguments_stay_text_and_nodes_stay_nodes() {
+        let rpc = "{ $to }\u{e001}\u{e100}log:x\u{e100}";
+        let sentence = crate::tr!("rpc-from-to", rpc, from = Sentence::from(node(0)), to = u64::MAX);
+        assert_eq!(sentence.plain(&["S1".to_owned()]), format!("{rpc}, from S1 to 18446744073709551615"));
     }
 
     #[test]
@@ -280,18 +253,20 @@ mod tests {
 
     #[test]
     fn a_clause_has_the_first_two_sentences_and_keeps_its_subjects() {
-        let text = says!("It refuses. {} is behind. More detail.", Sentence::from(node(0)).capital()).by("§5.4");
-        assert_eq!(text.to_clause(), says!("it refuses; {} is behind.", node(0)).by("§5.4"));
-        assert_eq!(text.first_sentence(), says!("It refuses.").by("§5.4"));
-        assert_eq!(says!("AppendEntries fails.").to_clause(), says!("AppendEntries fails."));
+        let subject = Sentence::from(node(0));
+        let refusal =
+            text("It refuses. ").and(subject.clone().capital()).and(text(" is behind. More detail.")).by("§5.4");
+        assert_eq!(refusal.to_clause(), text("it refuses; ").and(subject).and(text(" is behind.")).by("§5.4"));
+        assert_eq!(refusal.first_sentence(), text("It refuses.").by("§5.4"));
+        assert_eq!(text("AppendEntries fails.").to_clause(), text("AppendEntries fails."));
 
         crate::text::select_language("zh");
-        assert_eq!(says!("甲。乙。丙。").to_clause(), says!("甲；乙。"));
-        assert_eq!(says!("甲。").to_clause(), says!("甲。"));
+        assert_eq!(text("甲。乙。丙。").to_clause(), text("甲；乙。"));
+        assert_eq!(text("甲。").to_clause(), text("甲。"));
     }
 
     #[test]
     fn joined_sentences_keep_the_first_reference() {
-        assert_eq!(says!("a").and(says!(" b").by("§1")).and(says!(" c").by("§2")).reference, "§1");
+        assert_eq!(text("a").and(text(" b").by("§1")).and(text(" c").by("§2")).reference, "§1");
     }
 }

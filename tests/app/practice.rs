@@ -1,6 +1,6 @@
 //! A seed keeps its problem, natively and in wasm (`tests/web.rs`). The golden file is never regenerated.
 
-use raftwerk::practice::{Kind, Problem};
+use raftwerk::internal::practice::{Kind, Problem};
 use raftwerk::session::Session;
 
 fn fingerprint(problem: &Problem) -> String {

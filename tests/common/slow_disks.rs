@@ -54,13 +54,11 @@ pub fn with_every_disk_action(family: Family) -> Session {
     let mut session = settled(run);
     session.act(Command::TakeBackup { replica: ReplicaId(1) }).unwrap();
     commit(&mut session, 2);
-    session.act_all(&[crash(1).into(), Command::RestartFromBackup { replica: ReplicaId(1) }]).unwrap();
+    session.act_all(&[crash(1), Command::RestartFromBackup { replica: ReplicaId(1) }]).unwrap();
     wait(&mut session, 2_000_000);
-    session.act_all(&[crash(2).into(), Command::RestartTruncated { replica: ReplicaId(2), offset: 1 }]).unwrap();
+    session.act_all(&[crash(2), Command::RestartTruncated { replica: ReplicaId(2), offset: 1 }]).unwrap();
     wait(&mut session, 2_000_000);
-    session
-        .act_all(&[set_durations(0, syncing(40_000, SyncMode::Blocking)), stall(1, 900_000), write(0, 9).into()])
-        .unwrap();
+    session.act_all(&[set_durations(0, syncing(40_000, SyncMode::Blocking)), stall(1, 900_000), write(0, 9)]).unwrap();
     wait(&mut session, 400_000);
     session
 }
@@ -107,8 +105,7 @@ impl Faults {
     /// The actions before the next step; usually none.
     pub fn actions(&mut self, sim: &Sim) -> Vec<Command> {
         let (replica, from, to) = (self.node(sim), self.node(sim), self.node(sim));
-        let bounce =
-            |node: ReplicaId| vec![crash(node.0).into(), Command::Restart { replica: node, is_wiped: false }.into()];
+        let bounce = |node: ReplicaId| vec![crash(node.0), Command::Restart { replica: node, is_wiped: false }];
         match self.below(120) {
             0 | 1 => vec![Command::SetDurations { replica, durations: self.durations() }],
             2 => vec![stall(replica.0, 2 * self.duration_us())],
@@ -116,7 +113,7 @@ impl Faults {
             // A crash is most dangerous during a sync.
             4..=6 => sim.first_unsynced(replica, sim.now_us()).map(|_| bounce(replica)).unwrap_or_default(),
             7 if self.below(4) == 0 => sim.ids().flat_map(bounce).collect(),
-            8..=15 => vec![write(sim.leader().map_or(replica, |(leader, _)| leader).0, sim.steps()).into()],
+            8..=15 => vec![write(sim.leader().map_or(replica, |(leader, _)| leader).0, sim.steps())],
             16..=23 => match random_command(sim, &mut self.0, (replica, from, to), true) {
                 // Leases assume that clocks and timers are right.
                 Command::SetClock { .. } | Command::RunNow { .. } | Command::SpaceTimers { .. }

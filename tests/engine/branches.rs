@@ -94,7 +94,7 @@ fn an_action_in_the_past_keeps_the_old_branch_and_records_the_fork_point() {
     assert_eq!(all.len(), 2);
     assert_eq!((all[0].length, all[0].is_current, session.fork_of(all[0].id)), (60, false, None));
     let fork = session.fork_of(all[1].id).expect("it began somewhere");
-    assert_eq!((fork.from, fork.step, fork.command), (0, 20, crash(2).into()));
+    assert_eq!((fork.from, fork.step, fork.command), (0, 20, crash(2)));
     assert_eq!(all[1].length, 21);
     session.name(1, " without node 3 ");
     assert_eq!(session.branches()[1].name, "without node 3");
@@ -144,8 +144,8 @@ fn actions_and_branch_removals_can_be_undone_and_redone() {
 fn a_scheduled_action_runs_first_at_its_time_and_is_stored_in_the_link() {
     let mut session = open(3);
     let at_us = 2_000_000;
-    session.schedule(Plan { at_us, command: crash(1).into() }).expect("it can be planned");
-    session.schedule(Plan { at_us, command: Command::Heal.into() }).expect("nothing is wrong with it but its time");
+    session.schedule(Plan { at_us, command: crash(1) }).expect("it can be planned");
+    session.schedule(Plan { at_us, command: Command::Heal }).expect("nothing is wrong with it but its time");
     let plain = Session::from_run(session.run()).expect("it opens");
     assert_eq!(plain.scheduled(), session.scheduled());
     while session.sim().now_us() < at_us {
@@ -163,7 +163,7 @@ fn a_scheduled_action_runs_first_at_its_time_and_is_stored_in_the_link() {
     // Whoever acts before it still has it.
     session.seek(2);
     session.act(crash(4)).expect("it runs");
-    assert_eq!(session.scheduled().first().map(|plan| (plan.at_us, plan.command)), Some((at_us, crash(1).into())));
+    assert_eq!(session.scheduled().first().map(|plan| (plan.at_us, plan.command)), Some((at_us, crash(1))));
     // What could not be done the last time waits again too, and now there is something to heal.
     assert_eq!((session.scheduled().len(), session.skipped().count()), (2, 0));
     session.act(Command::SetCut { from: ReplicaId(0), to: ReplicaId(1), is_cut: true }).expect("a link");
@@ -175,10 +175,10 @@ fn a_scheduled_action_runs_first_at_its_time_and_is_stored_in_the_link() {
     assert!(session.sim().is_whole() && session.skipped().count() == 0);
     let at_us = session.sim().now_us();
     assert!(
-        matches!(session.schedule(Plan { at_us, command: crash(0).into() }), Err(ActError::Input(_))),
+        matches!(session.schedule(Plan { at_us, command: crash(0) }), Err(ActError::Input(_))),
         "at this very time too"
     );
-    assert!(matches!(session.schedule(Plan { at_us: 5, command: crash(0).into() }), Err(ActError::Input(_))));
+    assert!(matches!(session.schedule(Plan { at_us: 5, command: crash(0) }), Err(ActError::Input(_))));
 }
 
 #[test]

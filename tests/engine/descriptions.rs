@@ -2,7 +2,8 @@
 
 use crate::outcomes::{THREE_LOGS, time_out};
 use crate::properties::script::{id, open_link, raft};
-use raftwerk::reports::{describe_last_event, entry_forecasts, narration, next_events, previews, wording};
+use raftwerk::internal::page::{next_events, previews};
+use raftwerk::internal::report::{describe_last_event, entry_forecasts, narration, wording};
 use raftwerk::scenario::Run;
 use raftwerk::session::Session;
 use serde_json::json;

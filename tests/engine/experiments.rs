@@ -1,10 +1,10 @@
 //! Experiments, and the rule variants in files and links.
 
 use crate::seeds::seeds;
-use raftwerk::experiment::{Distribution, Measure, Report, Study, Summary};
 use raftwerk::hunt::{RandomSearch, SearchCriteria};
+use raftwerk::internal::experiment::{Distribution, Measure, Report, Study, Summary};
+use raftwerk::internal::report::wording;
 use raftwerk::raft::{Family, Impact, Variant};
-use raftwerk::reports::wording;
 use raftwerk::scenario::{Code, InputError, Run};
 use raftwerk::session::Session;
 use raftwerk::sim::Command;

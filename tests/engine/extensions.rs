@@ -1,8 +1,8 @@
 //! Extended settings and actions are ordinary parts of a run, under both protocols.
 
 use crate::unsynced::{HOUR_US, elected, lost_write, power_failure, set_interval, wait};
-use raftwerk::experiment::{Design, Preset, Setting, Study};
 use raftwerk::hunt::{FoundRun, RandomSearch, SearchCriteria};
+use raftwerk::internal::experiment::{Design, Preset, Setting, Study};
 use raftwerk::raft::{Family, ReplicaId};
 use raftwerk::scenario::Run;
 use raftwerk::scenario::v1::ProtocolName;

@@ -1,10 +1,10 @@
 //! Builds Figures 7 and 8 of the paper as the files in `scenarios/`, and steps through them.
 
-use raftwerk::explain::{Question, QuestionAnswer, ask};
+use raftwerk::internal::explain::{Question, QuestionAnswer, ask};
+use raftwerk::internal::report::wording;
+use raftwerk::internal::report::wording::describe;
 use raftwerk::raft::classic::{ClassicSettings, Rules};
 use raftwerk::raft::{Family, Log, Payload, ProtocolSettings, ReplicaId, RoleKind, Timer, TimerKind};
-use raftwerk::reports::wording;
-use raftwerk::reports::wording::describe;
 use raftwerk::scenario::{Run, Start};
 use raftwerk::session::Session;
 use raftwerk::sim::{Command, EventName, Groups};

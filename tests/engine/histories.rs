@@ -3,11 +3,11 @@
 use crate::common::new_run;
 use crate::properties::random::Random;
 use crate::seeds::{is_quick, seeds};
+use raftwerk::internal::setup::history::{Answer, find};
+use raftwerk::internal::setup::{Column, Problem, Role, Row, Table};
 use raftwerk::raft::{Family, ProtocolSettings, ReplicaId, RoleKind};
 use raftwerk::scenario::Run;
 use raftwerk::session::Session;
-use raftwerk::setup::history::{Answer, find};
-use raftwerk::setup::{Column, Problem, Role, Row, Table};
 use raftwerk::sim::{Command, EventName, Groups, Sim};
 
 fn terms(sim: &Sim, id: ReplicaId) -> Vec<u32> {
@@ -224,7 +224,7 @@ fn each_chapter_of_a_history_agrees_with_the_cluster_beside_it() {
         regex::Regex::new(r"[Nn]odes? ([\d, ]+(?: and \d)?) (won term|received|appended)[^.,]*?(\d+)[.,]").unwrap();
     let mut claims = 0;
     for seed in seeds(40) {
-        let report = raftwerk::reports::history(&Table::at_moment(&reached(seed)), &mut |_| ());
+        let report = raftwerk::internal::report::history(&Table::at_moment(&reached(seed)), &mut |_| ());
         let Some(link) = report["fragment"].as_str() else { continue };
         let mut session = Session::from_run(Run::from_link(link).unwrap().unwrap().rewound()).unwrap();
         for chapter in session.base().chapters.clone() {

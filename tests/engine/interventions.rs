@@ -332,8 +332,7 @@ fn time_advances_with_minimal_latency_and_zero_latency_or_zero_timeouts_are_reje
         assert!(session.sim().now_us() > 50_000 && session.sim().violations().is_empty());
     }
     let none = LinkConditions { latency_min_us: 0, latency_max_us: 0, ..LINKS };
-    let mut run = Run::default();
-    run.links = none;
+    let run = Run { links: none, ..Run::default() };
     let error = run.validate().expect_err("they would ask for ever");
     assert_eq!(error.path, "links.latency_max_us");
     assert!(error.message.contains("at least 100 µs"), "{error}");
@@ -343,7 +342,6 @@ fn time_advances_with_minimal_latency_and_zero_latency_or_zero_timeouts_are_reje
         matches!(session.act(set), Err(ActError::Input(error)) if error.path == "command.conditions.latency_max_us")
     );
     let zero = KRaftSettings { fetch_timeout_ms: 0, ..KRaftSettings::default() };
-    let mut run = Run::default();
-    run.protocol = ProtocolSettings::KRaft(zero);
+    let run = Run { protocol: ProtocolSettings::KRaft(zero), ..Run::default() };
     assert_eq!(run.validate().map_err(|error| error.path), Err("protocol.kraft.fetch_timeout_ms".to_owned()));
 }

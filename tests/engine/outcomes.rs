@@ -4,9 +4,9 @@ use crate::common::new_run;
 use crate::properties::random::Random;
 use crate::properties::script::{Script, id, open_link};
 use crate::seeds::seeds;
-use raftwerk::outcome::{Defeat, Obstacle, Outcome, outcomes, shares};
+use raftwerk::internal::outcome::{Defeat, Obstacle, Outcome, outcomes, shares};
+use raftwerk::internal::report;
 use raftwerk::raft::{Family, ProtocolSettings, ReplicaSet};
-use raftwerk::reports;
 use raftwerk::session::Session;
 use raftwerk::sim::{Command, Durations, Groups, SyncMode};
 use serde_json::json;
@@ -80,7 +80,7 @@ fn nearly_all_moments_of_ordinary_elections_have_an_exhaustive_answer() {
 }
 
 fn rows(session: &Session) -> Vec<String> {
-    let cards = reports::outcome_cards(session, &outcomes(session), Some(&shares(session, 100))).cards;
+    let cards = raftwerk::internal::page::outcome_cards(session, &outcomes(session), Some(&shares(session, 100))).cards;
     cards.into_iter().map(|it| format!("{} · {} {}", it.title, it.reason, it.percent)).collect()
 }
 
@@ -112,7 +112,7 @@ fn a_single_rejected_candidate_is_not_a_split_vote() {
 #[test]
 fn kraft_followers_that_time_out_together_split_the_vote() {
     let session = open_link("1.AAEEAAAABQECBQLzARwCgKToA8CEPQIMBQABAQAFAAAAAALkGQicAgC00KIFAZWfr6sLJDZBBQ");
-    let answer = reports::outcomes(&session, 100);
+    let answer = report::outcomes(&session, 100);
     let rows = answer["outcomes"].as_array().unwrap();
     let split = rows.iter().find(|it| it["code"] == "split_vote").unwrap();
     assert!(split["count"].as_u64() > Some(95) && split["next_leaders"] != json!([]), "{split}");

@@ -13,7 +13,7 @@ fn done(run: Run, until_us: u64) -> Vec<(u64, Command)> {
     let mut done = Vec::new();
     while session.next_due_us() <= until_us && session.step() {
         done.extend(session.last_step().iter().filter_map(|event| match event.kind {
-            TraceEventKind::Command(command) if command.suits_any_run() => Some((event.at_us, command.into())),
+            TraceEventKind::Command(command) if command.suits_any_run() => Some((event.at_us, command)),
             _ => None,
         }));
     }

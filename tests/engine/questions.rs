@@ -1,10 +1,10 @@
 //! Questions about a moment of a run, such as why a record is not committed or why a vote was rejected.
 
-use raftwerk::explain::{Question, QuestionAnswer, ask};
+use raftwerk::internal::explain::{Question, QuestionAnswer, ask};
+use raftwerk::internal::report::election_forecasts;
 use raftwerk::raft::classic::ClassicSettings;
 use raftwerk::raft::kraft::Note;
 use raftwerk::raft::{Either, ProtocolSettings, Replica, ReplicaId, ReplicaSet, RoleKind, Verdict};
-use raftwerk::reports::election_forecasts;
 use raftwerk::scenario::{Run, Start};
 use raftwerk::session::Session;
 use raftwerk::sim::{Command, TraceEventKind};

@@ -3,7 +3,7 @@
 //! A random search misses the rare schedules, such as Figure 8 with a joining node. These tests replay the known ones.
 
 use crate::seeds::{is_quick, sample};
-use raftwerk::explain::protected_property;
+use raftwerk::internal::explain::protected_property;
 use raftwerk::raft::classic::{ClassicSettings, Reads};
 use raftwerk::raft::{ExecutorMode, Family, Impact, ProtocolSettings, Quorum, ReplicaId, ReplicaSet, Variant};
 use raftwerk::scenario::Run;

@@ -131,7 +131,7 @@ impl Trial {
     fn act(&mut self, command: Command) {
         let placed = Placed::manual(self.sim.steps(), self.sim.now_us(), command);
         if self.sim.perform(placed).is_ok() {
-            self.commands.push(placed.into());
+            self.commands.push(placed);
             self.check();
         }
     }

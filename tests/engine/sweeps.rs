@@ -1,7 +1,7 @@
 //! Experiments that keep the current moment, count split votes or sweep a value.
 
 use crate::common::new_run;
-use raftwerk::experiment::{Design, Ending, Report, Study, Summary};
+use raftwerk::internal::experiment::{Design, Ending, Report, Study, Summary};
 use raftwerk::raft::{Family, ReplicaId};
 use raftwerk::scenario::Run;
 use raftwerk::session::Session;

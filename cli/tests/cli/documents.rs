@@ -1,11 +1,11 @@
 //! The commands that take a run read each of the page's documents, or say what it is.
 
 use crate::{raftwerk, utf16};
+use raftwerk::internal::page::backup;
+use raftwerk::internal::setup::{Column, Table};
 use raftwerk::raft::ReplicaId;
-use raftwerk::reports::backup;
 use raftwerk::scenario::Run;
 use raftwerk::session::Session;
-use raftwerk::setup::{Column, Table};
 use raftwerk::sim::Command;
 use serde_json::json;
 
@@ -98,13 +98,14 @@ fn an_experiment_link_keeps_its_design() {
 #[test]
 fn a_document_without_a_run_is_named() {
     let (session, _) = saved_run();
-    let events = raftwerk::reports::export::as_json_lines(&raftwerk::reports::export::lines(&session, 1, 3));
+    let events =
+        raftwerk::internal::report::export::as_json_lines(&raftwerk::internal::report::export::lines(&session, 1, 3));
     let cases = [
         (format!("{PAGE}?lesson=two-leaders&chapter=2"), "a lesson, which opens in a browser"),
         ("?lesson=two-leaders".into(), "a lesson"),
         (format!("{PAGE}?lang=zh&practice=vote&seed=1#"), "a practice problem, which opens in a browser"),
         (format!("{PAGE}?practice=vote&seed=1&worksheet=5"), "a practice worksheet"),
-        (raftwerk::reports::export::mermaid(&session, 1, 30), "a Mermaid diagram"),
+        (raftwerk::internal::report::export::mermaid(&session, 1, 30), "a Mermaid diagram"),
         (format!("{PAGE}?title=Week+3&assignment=1-0202020202-482913-9EF4AFD4&collect"), "an assignment, which opens"),
         ("RWRESULT1-303037X0202020202482913X1A4-7A15E5A2-RWCLOSE".into(), "the result of an assignment"),
         (events, "exported events"),

@@ -1,7 +1,7 @@
 //! Prints the solution of each challenge for every seed, and one run without actions, as `lesson/case link`.
 //! `tests/capture/challenges.mjs` records the grades of these runs.
 
-use raftwerk::lesson::Lesson;
+use raftwerk::internal::lesson::Lesson;
 use raftwerk_course::files;
 
 fn main() {

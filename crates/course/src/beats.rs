@@ -7,9 +7,9 @@
 use crate::movements::Movement;
 use crate::nodes::{ANY_NODE, id};
 use crate::script::{Script, claim};
-use raftwerk::decision::{Decision, Outcome, leader_rejecting_change};
-use raftwerk::explain::{Change, change};
-use raftwerk::lesson::beat::{Beat, Fact, NodeNote, TaskMark};
+use raftwerk::internal::decision::{Decision, Outcome, leader_rejecting_change};
+use raftwerk::internal::explain::{Change, change};
+use raftwerk::internal::lesson::beat::{Beat, Fact, NodeNote, TaskMark};
 use raftwerk::raft::checks::RuleName;
 
 impl Script {

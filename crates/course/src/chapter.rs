@@ -4,10 +4,10 @@
 //! the answer. Each sentence has a [`Beat`], which places it in the run. The text itself is in the lesson's `en.toml`.
 
 use crate::challenges::spec::ChallengeSpec;
-use raftwerk::lesson::Question;
-use raftwerk::lesson::beat::{Beat, Beats};
-use raftwerk::lesson::file::ChapterEntry;
-use raftwerk::lesson::majorities::Group;
+use raftwerk::internal::lesson::Question;
+use raftwerk::internal::lesson::beat::{Beat, Beats};
+use raftwerk::internal::lesson::file::ChapterEntry;
+use raftwerk::internal::lesson::majorities::Group;
 use raftwerk::session::Condition;
 
 #[derive(Default)]

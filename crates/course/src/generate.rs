@@ -13,12 +13,12 @@ use crate::plain::uncompressed_link;
 use crate::plan::{LessonPlan, PlayedLesson, Topic};
 use crate::text::{self, LessonText};
 use crate::{lessons, scenarios};
-use raftwerk::lesson::beat::Beats;
-use raftwerk::lesson::challenge::Challenge;
-use raftwerk::lesson::file::{ChapterEntry, LessonEntry, VariantEntry};
-use raftwerk::lesson::{Successor, replay};
+use raftwerk::internal::lesson::beat::Beats;
+use raftwerk::internal::lesson::challenge::Challenge;
+use raftwerk::internal::lesson::file::{ChapterEntry, LessonEntry, VariantEntry};
+use raftwerk::internal::lesson::{Successor, replay};
+use raftwerk::internal::text::{LANGUAGES, Language};
 use raftwerk::session::Session;
-use raftwerk::text::{LANGUAGES, Language};
 use serde::Serialize;
 use std::collections::BTreeMap;
 

@@ -1,9 +1,9 @@
 //! Lets a script name the message that a sentence is about, as in `one(Message::Heartbeat).from(1).to(2)`.
 
 use crate::script::{Claim, claim};
-use raftwerk::lesson::beat::Beat;
-use raftwerk::lesson::movement::NamedMessage;
-pub use raftwerk::lesson::movement::{Field, MessageKind as Message, Movement};
+use raftwerk::internal::lesson::beat::Beat;
+use raftwerk::internal::lesson::movement::NamedMessage;
+pub use raftwerk::internal::lesson::movement::{Field, MessageKind as Message, Movement};
 use raftwerk::session::Session;
 
 /// A message that ended more than this many events before its beat is probably not the one that the author meant.

@@ -81,7 +81,7 @@ impl Step {
             }
             Self::Heal => Command::Heal,
             Self::Block(first_node, second_node) => {
-                let block = |(from, to)| Command::SetCut { from: id(from), to: id(to), is_cut: true }.into();
+                let block = |(from, to)| Command::SetCut { from: id(from), to: id(to), is_cut: true };
                 return [(first_node, second_node), (second_node, first_node)].map(block).into();
             }
             Self::SetLatency(from, to, ms) => {
@@ -123,7 +123,7 @@ impl Step {
             Self::TakeBackup(node) => return vec![Command::TakeBackup { replica: id(node) }],
             Self::RestoreBackup(node) => return vec![Command::RestartFromBackup { replica: id(node) }],
         };
-        vec![command.into()]
+        vec![command]
     }
 }
 

@@ -1,12 +1,12 @@
 //! Reads the text of a lesson from its `<language>.toml`, and converts it into the JSON form that the page loads.
 //!
 //! The `Written` types are the TOML, and the `Text` types the JSON. The conversion removes the markup and puts the text
-//! of each [beat](raftwerk::lesson::beat::Beat), a moment of the run, on a line of its own.
+//! of each [beat](raftwerk::internal::lesson::beat::Beat), a moment of the run, on a line of its own.
 
 use crate::files;
-use raftwerk::lesson::beat::sentences;
-use raftwerk::lesson::{OutlineLine, Successor};
-use raftwerk::text::Language;
+use raftwerk::internal::lesson::beat::sentences;
+use raftwerk::internal::lesson::{OutlineLine, Successor};
+use raftwerk::internal::text::Language;
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;

@@ -2,7 +2,6 @@
 
 use super::labels::short_names;
 use crate::raft::{Payload, Value};
-use crate::says;
 use crate::sim::ReplyStatus;
 use crate::text::keys::key_name;
 use crate::text::{Phrases, Sentence};
@@ -132,9 +131,10 @@ impl Phrases {
             Value::Records(Some(records)) => {
                 let entries = (records.base()..).zip(records.entries());
                 let entries = entries.map(|(offset, entry)| {
-                    says!("{}@{} {}", self.terminology().number(offset), entry.epoch, self.payload(entry.payload))
+                    let place = format!("{}@{} ", self.terminology().number(offset), entry.epoch);
+                    Sentence::from(place).and(self.payload(entry.payload))
                 });
-                entries.reduce(|joined_text, next| says!("{}; {}", joined_text, next)).unwrap_or_default()
+                entries.reduce(|joined_text, next| joined_text.and("; ".into()).and(next)).unwrap_or_default()
             }
         }
     }

@@ -1,8 +1,8 @@
 //! The questions that the lessons declare for the search.
 
 use super::challenges::lessons;
-use raftwerk::lesson::{Answer, Lesson};
-use raftwerk::text::LANGUAGES;
+use raftwerk::internal::lesson::{Answer, Lesson};
+use raftwerk::internal::text::LANGUAGES;
 use std::collections::BTreeSet;
 
 #[test]

@@ -1,10 +1,10 @@
 //! The text of a chapter fits its beats.
 
 use super::challenges::lessons;
-use raftwerk::lesson::beat::Beat;
-use raftwerk::lesson::story::Activity;
-use raftwerk::lesson::{Chapter, Lesson, Question, Timing};
-use raftwerk::text::{LANGUAGES, Language};
+use raftwerk::internal::lesson::beat::Beat;
+use raftwerk::internal::lesson::story::Activity;
+use raftwerk::internal::lesson::{Chapter, Lesson, Question, Timing};
+use raftwerk::internal::text::{LANGUAGES, Language};
 
 const WORDS_MAX: usize = 25;
 

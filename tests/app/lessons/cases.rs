@@ -1,7 +1,7 @@
 //! The challenges of the course vary, and what they say about an attempt is true.
 
 use super::course::course;
-use raftwerk::lesson::challenge::{Challenge, Outcome};
+use raftwerk::internal::lesson::challenge::{Challenge, Outcome};
 use raftwerk::raft::{Replica, ReplicaId, RoleKind};
 use raftwerk::scenario::Run;
 use raftwerk::session::Session;

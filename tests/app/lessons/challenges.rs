@@ -1,8 +1,8 @@
 //! Every lesson has a fair challenge, and every wrong answer has an explanation, in every language.
 
-use raftwerk::lesson::challenge::Outcome;
-use raftwerk::lesson::{Chapter, Course, Exercise, Lesson, LessonStart, StudentResponse};
-use raftwerk::text::LANGUAGES;
+use raftwerk::internal::lesson::challenge::Outcome;
+use raftwerk::internal::lesson::{Chapter, Course, Exercise, Lesson, LessonStart, StudentResponse};
+use raftwerk::internal::text::LANGUAGES;
 use raftwerk_course::files;
 
 pub fn lessons(code: &str) -> Vec<Lesson> {

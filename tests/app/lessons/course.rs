@@ -2,9 +2,9 @@
 
 use super::challenges::{is_written_in, lessons};
 use super::glossary::{reading_order, used_too_early};
-use raftwerk::lesson::Lesson;
-use raftwerk::lesson::path;
-use raftwerk::text::LANGUAGES;
+use raftwerk::internal::lesson::Lesson;
+use raftwerk::internal::lesson::path;
+use raftwerk::internal::text::LANGUAGES;
 
 pub fn course(code: &str) -> Vec<Lesson> {
     lessons(code).into_iter().filter(|lesson| lesson.topic == 0).collect()

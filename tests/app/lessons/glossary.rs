@@ -1,7 +1,7 @@
 //! Checks that a sequence of texts introduces each term of the glossary before it uses it.
 
 use crate::text::locales::messages;
-use raftwerk::lesson::{Chapter, ChapterWording, Lesson};
+use raftwerk::internal::lesson::{Chapter, ChapterWording, Lesson};
 
 /// The words that introduce the term which follows them.
 const CUES: [&str; 9] =

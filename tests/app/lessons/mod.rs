@@ -9,13 +9,15 @@ pub mod glossary;
 mod released;
 mod story;
 
-use raftwerk::explain::{Headline, Write};
-use raftwerk::lesson::{self, Chapter, ChapterWording, Course, Lesson, LessonStart, Question, StudentResponse, Timing};
+use raftwerk::internal::explain::{Headline, Write};
+use raftwerk::internal::lesson::{
+    self, Chapter, ChapterWording, Course, Lesson, LessonStart, Question, StudentResponse, Timing,
+};
+use raftwerk::internal::page::text_columns;
+use raftwerk::internal::text::LANGUAGES;
 use raftwerk::raft::ReplicaSet;
-use raftwerk::reports::text_columns;
 use raftwerk::scenario::Run;
 use raftwerk::session::Session;
-use raftwerk::text::LANGUAGES;
 use raftwerk_course::{demos, files, generate};
 use std::collections::BTreeMap;
 

@@ -1,7 +1,7 @@
 //! Links and stored progress name a lesson, a variant, a chapter and a choice, so those keep their meaning.
 
 use super::challenges::lessons;
-use raftwerk::lesson::{Course, Lesson, LessonStart, StudentResponse};
+use raftwerk::internal::lesson::{Course, Lesson, LessonStart, StudentResponse};
 use raftwerk_course::files;
 
 /// The name of the lesson, the seed of the variant, and the correct answer of each chapter and of the challenge.

@@ -1,8 +1,8 @@
 //! The runs of the story end as its text says.
 
-use raftwerk::lesson::beat::sentences;
-use raftwerk::lesson::challenge::Outcome;
-use raftwerk::lesson::story::{Activity, Chapter, Clip, Flaw, Status, Story, receipts, values_in_log};
+use raftwerk::internal::lesson::beat::sentences;
+use raftwerk::internal::lesson::challenge::Outcome;
+use raftwerk::internal::lesson::story::{Activity, Chapter, Clip, Flaw, Status, Story, receipts, values_in_log};
 use raftwerk::raft::{Replica, ReplicaId, RoleKind};
 use raftwerk::session::Session;
 use raftwerk::sim::Command;
@@ -167,7 +167,7 @@ fn a_translation_has_the_same_parts_and_every_rule_links_to_a_chapter() {
             })
             .collect()
     };
-    for story_in in raftwerk::text::LANGUAGES.iter().map(|language| story(language.code)) {
+    for story_in in raftwerk::internal::text::LANGUAGES.iter().map(|language| story(language.code)) {
         assert_eq!(shape(&story_in), shape(&story("en")));
         let mut rules = story_in.text.figure.iter().flat_map(|it| &it.rules);
         assert!(rules.all(|rule| story_in.chapters.iter().any(|it| it.id == rule.chapter)));
@@ -190,7 +190,7 @@ fn told_clips(story: &Story) -> Vec<(&str, &Clip, &[String])> {
 
 #[test]
 fn each_beat_has_one_or_two_sentences_of_at_most_25_words_and_marks_what_it_highlights() {
-    for language in raftwerk::text::LANGUAGES {
+    for language in raftwerk::internal::text::LANGUAGES {
         for (id, clip, texts) in [story(language.code), tour(language.code)].iter().flat_map(told_clips) {
             assert_eq!(clip.beats.len(), texts.len(), "{id}");
             for (beat, text) in clip.beats.iter().zip(texts) {
@@ -246,7 +246,7 @@ fn reading_order(story: &Story, errs: bool) -> Vec<String> {
 
 #[test]
 fn no_term_is_used_before_it_is_introduced() {
-    for (code, errs) in raftwerk::text::LANGUAGES.iter().flat_map(|it| [(it.code, false), (it.code, true)]) {
+    for (code, errs) in raftwerk::internal::text::LANGUAGES.iter().flat_map(|it| [(it.code, false), (it.code, true)]) {
         let errors = super::glossary::used_too_early(code, &reading_order(&story(code), errs), DEFINITIONS);
         assert!(errors.is_empty(), "{errors:#?}");
     }
@@ -287,7 +287,7 @@ fn the_tour_explains_each_term_where_it_first_uses_it() {
         "两个就构成多数派",
         "多数节点上，于是提交成功",
     ];
-    for code in raftwerk::text::LANGUAGES.iter().map(|language| language.code) {
+    for code in raftwerk::internal::text::LANGUAGES.iter().map(|language| language.code) {
         let errors = super::glossary::used_too_early(code, &reading_order(&tour(code), false), &definitions);
         assert!(errors.is_empty(), "{errors:#?}");
     }

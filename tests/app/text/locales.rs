@@ -2,8 +2,8 @@
 
 use fluent_syntax::ast::{Entry, Resource};
 use proc_macro2::{TokenStream, TokenTree};
-use raftwerk::text::LANGUAGES;
-use raftwerk::text::fluent::Argument;
+use raftwerk::internal::text::LANGUAGES;
+use raftwerk::internal::text::fluent::Argument;
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -186,7 +186,8 @@ fn every_message_is_embedded_and_can_be_formatted() {
             let values: Vec<_> = arguments(&message).into_iter().map(|name| (name, Argument::Number(2))).collect();
             let sentence = language.phrases().format(&id, &values);
             assert_ne!(sentence.plain(&[]), id);
-            let linked = sentence.parts.iter().filter(|part| matches!(part, raftwerk::text::Part::Subject(..)));
+            let linked =
+                sentence.parts.iter().filter(|part| matches!(part, raftwerk::internal::text::Part::Subject(..)));
             assert_eq!(linked.count() > 0, message.contains("GLOSSARY("), "{}: {id}", language.code);
         }
     }

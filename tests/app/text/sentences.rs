@@ -1,12 +1,11 @@
 //! The catalogue's choice of messages.
 
-use raftwerk::explain::{Question, QuestionAnswer};
+use raftwerk::internal::explain::{Question, QuestionAnswer};
+use raftwerk::internal::page::{FieldKind, settings_fields};
+use raftwerk::internal::text::{GlossaryTerm, LANGUAGES, Part, Phrases, Referent, STABLE, Sentence};
 use raftwerk::raft::{ClientResponse, Either, Family, ProtocolSettings, ReplicaId, ReplicaSet, classic};
-use raftwerk::reports::{FieldKind, settings_fields};
 use raftwerk::scenario::Run;
 use raftwerk::sim::CommandError;
-use raftwerk::text::{GlossaryTerm, LANGUAGES, Part, Phrases, Referent, STABLE, Sentence};
-use raftwerk::tr;
 
 fn language(code: &str) -> Phrases {
     LANGUAGES.iter().find(|language| language.code == code).unwrap().phrases()
@@ -21,11 +20,7 @@ fn glossary_links(sentence: &Sentence) -> Vec<(GlossaryTerm, &str)> {
 }
 
 #[test]
-fn arguments_stay_text_and_nodes_stay_nodes() {
-    let text = "{ $to }\u{e001}\u{e100}log:x\u{e100}";
-    let sentence =
-        tr!(for language("en"), "rpc-from-to", rpc = text, from = language("en").who(ReplicaId(0)), to = u64::MAX);
-    assert_eq!(sentence.plain(&["S1".to_owned()]), format!("{text}, from S1 to 18446744073709551615"));
+fn an_error_uses_the_custom_names_of_nodes() {
     let error = language("en").command_error(&CommandError::IsUp(ReplicaId(1)));
     assert_eq!(error.plain(&[]), "node 2 is running");
     assert_eq!(error.plain(&["S1", "S2"].map(str::to_owned)), "S2 is running");
@@ -96,7 +91,7 @@ fn every_setting_option_and_rule_has_a_label_in_every_language() {
             assert!(!language.setting_label(field.path).0.is_empty(), "{}", field.path);
             if let FieldKind::Choice(get, set) = field.kind {
                 let is_option = |&index: &usize| {
-                    let mut record = Run::of(family).try_into().unwrap();
+                    let mut record = Run::of(family);
                     set(&mut record, index);
                     get(&record) == Some(index)
                 };

@@ -1,11 +1,11 @@
 //! The keys and values that the package returns are those of release 1.0, which wrote `tests/golden/fields.txt`.
 
+use raftwerk::internal::report::fields;
+use raftwerk::internal::text::STABLE;
 use raftwerk::raft::ReplicaId;
-use raftwerk::reports::fields;
 use raftwerk::scenario::Run;
 use raftwerk::session::Session;
 use raftwerk::sim::{EventName, Property};
-use raftwerk::text::STABLE;
 use std::collections::BTreeSet;
 
 /// The number of golden links that release 1.0 had.

@@ -4,7 +4,7 @@
 //! so a text is still recognised after it is renamed, renumbered or moved to another file.
 
 use crate::text::locales;
-use raftwerk::text::LANGUAGES;
+use raftwerk::internal::text::LANGUAGES;
 use raftwerk_course::files;
 use serde_json::Value;
 use std::collections::BTreeMap;

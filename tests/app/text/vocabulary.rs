@@ -4,8 +4,8 @@ use crate::lessons::all_lessons;
 use crate::lessons::challenges::lessons;
 use crate::lessons::glossary::reading_order;
 use crate::text::locales::{files, messages};
-use raftwerk::lesson::Lesson;
-use raftwerk::text::LANGUAGES;
+use raftwerk::internal::lesson::Lesson;
+use raftwerk::internal::text::LANGUAGES;
 use std::collections::BTreeMap;
 use std::fs;
 

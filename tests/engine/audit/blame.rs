@@ -37,12 +37,12 @@ fn actions(session: &Session) -> Vec<(u64, Command)> {
     let durations = session.sim().ids().map(|replica| Command::SetDurations { replica, durations: disk.durations });
     let intervals =
         session.sim().ids().map(|replica| Command::SetSyncInterval { replica, interval_us: disk.sync_interval_us });
-    let settings = durations.chain(intervals).chain([Command::SetLink { link: None, conditions }.into()]);
+    let settings = durations.chain(intervals).chain([Command::SetLink { link: None, conditions }]);
     settings.map(|it| (0, it)).chain(session.actions().iter().map(|it| (it.step + 1, it.command))).collect()
 }
 
-const fn is_forced_timeout(action: Command) -> bool {
-    matches!(action, Command::RunNow { event: EventName::Timer { timer, .. } }
+const fn is_forced_timeout(command: Command) -> bool {
+    matches!(command, Command::RunNow { event: EventName::Timer { timer, .. } }
         if matches!(timer.kind, TimerKind::Election | TimerKind::Fetch))
 }
 
@@ -62,54 +62,51 @@ fn harmless(run: &Run, mut action: Command, omits: &dyn Fn(&str) -> bool) -> Opt
         Command::StallDisk { duration_us, .. } => zero("disk_stall", duration_us),
         Command::SetSyncInterval { interval_us, .. } => zero("sync_interval", interval_us),
         Command::RestartFromBackup { .. } | Command::RestartTruncated { .. } if omits("data_loss") => {
-            return Some(restart.into());
+            return Some(restart);
         }
-        command => match command {
-            Command::SetLink { conditions: link, .. } => {
-                zero("message_loss", &mut link.loss_ppm);
-                let timeout_us = run.protocol.timing().shortest_timeout_ms.saturating_mul(1_000);
-                if omits("latency") && link.latency_max_us > timeout_us / 4 {
-                    link.latency_max_us = run.links.latency_max_us.min(timeout_us / 12);
-                    link.latency_min_us = link.latency_max_us / 2;
-                }
+        Command::SetLink { conditions: link, .. } => {
+            zero("message_loss", &mut link.loss_ppm);
+            let timeout_us = run.protocol.timing().shortest_timeout_ms.saturating_mul(1_000);
+            if omits("latency") && link.latency_max_us > timeout_us / 4 {
+                link.latency_max_us = run.links.latency_max_us.min(timeout_us / 12);
+                link.latency_min_us = link.latency_max_us / 2;
             }
-            Command::Partition { groups } if omits("partition") => *groups = Groups::default(),
-            Command::SetCut { is_cut, .. } if omits("blocked_links") => *is_cut = false,
-            Command::SetHeld { is_held, .. } if omits("held_message") => *is_held = false,
-            Command::SetClock { rate_ppm, .. } if omits("clock") => *rate_ppm = PPM,
-            Command::Restart { .. } if omits("data_loss") => *command = restart,
-            Command::Crash { .. } if omits("crash") => *command = restart,
-            Command::Shutdown { .. } if omits("shutdown") => *command = restart,
-            Command::Pause { replica } if omits("pause") => *command = Command::Resume { replica: *replica },
-            Command::Drop { .. } if omits("dropped_messages") => return None,
-            Command::Delay { .. } if omits("delayed_message") => return None,
-            Command::Cancel { .. } if omits("cancelled_task") => return None,
-            Command::Transfer { .. } if omits("transfer") => return None,
-            Command::Resign { .. } if omits("resignation") => return None,
-            Command::ChangeMembers { .. } if omits("membership_change") => return None,
-            Command::RunNow { event: EventName::Timer { .. } }
-            | Command::PushBack { event: EventName::Timer { .. }, .. }
-            | Command::SetTimeout { .. }
-            | Command::SpaceTimers { .. }
-                if omits("changed_timer") =>
-            {
-                return None;
-            }
-            _ => {}
-        },
+        }
+        Command::Partition { groups } if omits("partition") => *groups = Groups::default(),
+        Command::SetCut { is_cut, .. } if omits("blocked_links") => *is_cut = false,
+        Command::SetHeld { is_held, .. } if omits("held_message") => *is_held = false,
+        Command::SetClock { rate_ppm, .. } if omits("clock") => *rate_ppm = PPM,
+        Command::Restart { .. } if omits("data_loss") => action = restart,
+        Command::Crash { .. } if omits("crash") => action = restart,
+        Command::Shutdown { .. } if omits("shutdown") => action = restart,
+        Command::Pause { replica } if omits("pause") => action = Command::Resume { replica: *replica },
+        Command::Drop { .. } if omits("dropped_messages") => return None,
+        Command::Delay { .. } if omits("delayed_message") => return None,
+        Command::Cancel { .. } if omits("cancelled_task") => return None,
+        Command::Transfer { .. } if omits("transfer") => return None,
+        Command::Resign { .. } if omits("resignation") => return None,
+        Command::ChangeMembers { .. } if omits("membership_change") => return None,
+        Command::RunNow { event: EventName::Timer { .. } }
+        | Command::PushBack { event: EventName::Timer { .. }, .. }
+        | Command::SetTimeout { .. }
+        | Command::SpaceTimers { .. }
+            if omits("changed_timer") =>
+        {
+            return None;
+        }
         _ => {}
     }
     Some(action)
 }
 
-pub fn is_fault(run: &Run, action: Command) -> bool {
-    harmless(run, action, &|_| true) != Some(action)
+pub fn is_fault(run: &Run, command: Command) -> bool {
+    harmless(run, command, &|_| true) != Some(command)
 }
 
 /// Repeats an action if it is still possible. A forced timeout applies to the node's present timer.
-pub fn repeat(session: &mut Session, action: Command) {
-    if session.act_without_undo(action).is_err() && is_forced_timeout(action) {
-        let event = session.sim().campaign(action.place());
+pub fn repeat(session: &mut Session, command: Command) {
+    if session.act_without_undo(command).is_err() && is_forced_timeout(command) {
+        let event = session.sim().campaign(command.place());
         let _ = event.map(|event| session.act_without_undo(Command::RunNow { event }));
     }
 }

@@ -5,11 +5,11 @@ use super::facts::{
 };
 use super::replicas::Replicas;
 use super::report::{Exemption, Report};
+use raftwerk::internal::report::{last_notable_change, narration};
+use raftwerk::internal::text::{Part, Referent};
 use raftwerk::raft::{Payload, Replica, ReplicaId, RoleKind, TaskKind, TimerKind, Verdict};
-use raftwerk::reports::{last_notable_change, narration};
 use raftwerk::session::Session;
 use raftwerk::sim::{Command, EventName, HandledInput, InputSource, Sim, TraceEvent, TraceEventKind, client_id};
-use raftwerk::text::{Part, Referent};
 use std::sync::LazyLock;
 
 /// A sentence that fits a template.

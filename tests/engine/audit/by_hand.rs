@@ -5,9 +5,9 @@ use super::report::Report;
 use crate::properties::random::Random;
 use crate::properties::script::open_link;
 use crate::seeds::seeds;
-use raftwerk::lesson::story::Vocabulary;
+use raftwerk::internal::lesson::story::Vocabulary;
+use raftwerk::internal::page::{election_text, story_callout};
 use raftwerk::raft::{RoleKind, Traffic, Verdict};
-use raftwerk::reports::{election_text, story_callout};
 use raftwerk::session::Session;
 use raftwerk::sim::{Command, EventName, Sim, TraceEventKind};
 

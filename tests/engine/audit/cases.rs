@@ -163,7 +163,7 @@ pub fn commit_without_own_term() -> Session {
     let mut demos = super::runs::demonstrations();
     let scenario = demos.find(|scenario| scenario.protocol.switched_off() == ["count_own_term"]).expect("a demo");
     let restart =
-        scenario.commands.iter().find(|it| it.command == Command::Restart { replica: id(3), is_wiped: false }.into());
+        scenario.commands.iter().find(|it| it.command == Command::Restart { replica: id(3), is_wiped: false });
     let position = restart.expect("node 3 restarts").step + 1;
     let mut session = Session::from_run(scenario).expect("it opens");
     session.seek(position);

@@ -5,10 +5,10 @@ use super::facts::numbers;
 use super::omissions;
 use super::report::{Exemption, Report};
 use super::stalls::SYMPTOMS;
-use raftwerk::cause::Topic;
-use raftwerk::decision::Replay;
+use raftwerk::internal::cause::Topic;
+use raftwerk::internal::decision::Replay;
+use raftwerk::internal::report::causes;
 use raftwerk::raft::{Payload, Replica, ReplicaId, ReplicaSet, RoleKind, Traffic, Verdict};
-use raftwerk::reports::causes;
 use raftwerk::session::Session;
 use raftwerk::sim::{
     ClientNote, Command, HandledInput, InputSource, Property, SendOutcome, Sim, TraceEvent, TraceEventKind, WorkKind,
@@ -446,7 +446,7 @@ impl Past {
                     && (is_ambiguous || nodes(&args["holders"]) == after.ids().filter(|&it| holds(after, it, entry) == Some(true)).collect())
             }
             // The audits of the headlines and of the open requests check its words.
-            "pending" => raftwerk::requests::open_requests(after).iter().any(|open| open.node == id()),
+            "pending" => raftwerk::internal::requests::open_requests(after).iter().any(|open| open.node == id()),
             "leaderless" => after.ids().filter_map(|it| after.replica(it)).all(|it| {
                 !matches!(it.status().role, RoleKind::Leader | RoleKind::Candidate | RoleKind::Prospective)
             }),
@@ -486,7 +486,7 @@ impl Past {
             // The audit of stalls checks the headline.
             "stalled" => {
                 let words = |text: &str| text.to_lowercase().replace(['.', ';', ':'], "");
-                let statement = raftwerk::reports::headline(session);
+                let statement = raftwerk::internal::report::headline(session);
                 let headline = format!("{} {}", statement.text.plain(&[]), statement.reason.plain(&[]));
                 report.skips(HIDDEN_STALLS, !after.violations().is_empty() || !SYMPTOMS.iter().any(|it| headline.starts_with(it)))
                     || words(&headline).contains(&words(link["text"].as_str().unwrap()))

@@ -4,8 +4,8 @@
 use super::facts::{id, log, status, those, voter_sets};
 use super::report::Report;
 use super::verdicts::list;
+use raftwerk::internal::page::{AppliedRule, rule_wording};
 use raftwerk::raft::{AnyReplica, Replica, RoleKind, Timer, TimerKind, Verdict};
-use raftwerk::reports::{AppliedRule, rule_wording};
 use raftwerk::session::Session;
 use raftwerk::sim::{Command, Sim, TraceEventKind, client_number};
 

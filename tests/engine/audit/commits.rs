@@ -3,8 +3,8 @@
 use super::facts::{holders, id, is_same, log, named_nodes, newest_leader, status, term};
 use super::report::{Exemption, Report};
 use crate::properties::random::{Random, try_apply};
+use raftwerk::internal::report::wording;
 use raftwerk::raft::Entry;
-use raftwerk::reports::wording;
 use raftwerk::session::Session;
 use raftwerk::sim::{Command, EventName, Sim};
 use std::collections::BTreeSet;

@@ -4,9 +4,9 @@ use super::facts::{Nodes, Template, id, log, named_nodes, numbers, those};
 use super::report::Report;
 use crate::slow_disks::{Faults, set_durations, stall, write};
 use crate::unsynced::{HOUR_US, crash, restart, set_interval};
+use raftwerk::internal::report::narration;
 use raftwerk::raft::ProtocolSettings;
 use raftwerk::raft::classic::Reads;
-use raftwerk::reports::narration;
 use raftwerk::scenario::Run;
 use raftwerk::session::Session;
 use raftwerk::sim::{
@@ -22,11 +22,11 @@ pub fn random(seed: u64, loses_data: bool) -> Run {
         let replica = faults.node(session.sim());
         let actions = match faults.below(if loses_data { 40 } else { 1 }) {
             1 => vec![Command::TakeBackup { replica }],
-            2 => vec![crash(replica.0).into(), Command::RestartFromBackup { replica }, restart(replica.0).into()],
+            2 => vec![crash(replica.0), Command::RestartFromBackup { replica }, restart(replica.0)],
             3 => vec![
-                crash(replica.0).into(),
+                crash(replica.0),
                 Command::RestartTruncated { replica, offset: faults.below(3) },
-                restart(replica.0).into(),
+                restart(replica.0),
             ],
             4 => vec![set_interval(replica.0, HOUR_US)],
             _ => faults.actions(session.sim()),
@@ -234,7 +234,7 @@ pub fn withholds(session: &Session) -> bool {
 pub fn audit_event(session: &Session, before: &Sim, report: &mut Report) {
     static TEMPLATES: LazyLock<[Template; EVENTS.len()]> = LazyLock::new(|| EVENTS.map(Template::new));
     let (sim, text) = (session.sim(), narration(session, true).full.plain(&[]));
-    let first = usize::try_from(raftwerk::reports::wording::words(session).number(0)).unwrap();
+    let first = usize::try_from(raftwerk::internal::report::wording::words(session).number(0)).unwrap();
     let sends = |node: u8| {
         sim.last_step()
             .iter()

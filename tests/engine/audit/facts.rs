@@ -1,7 +1,7 @@
 //! Reads the raw state of a cluster, and numbers in text. Nodes count from 1.
 
+use raftwerk::internal::report;
 use raftwerk::raft::{Entry, Log, Replica, ReplicaId, ReplicaSet, RoleKind, Status};
-use raftwerk::reports;
 use raftwerk::session::Session;
 use raftwerk::sim::{PPM, Sim};
 use regex::Regex;
@@ -100,14 +100,14 @@ pub fn counts_older_entries(sim: &Sim) -> bool {
 
 /// The headline, followed by its reason.
 pub fn headline(session: &Session) -> String {
-    let statement = reports::headline(session);
+    let statement = report::headline(session);
     let text = format!("{} {}", statement.text.plain(&[]), statement.reason.plain(&[]));
     in_standard_terms(text.trim_end(), session.sim())
 }
 
 /// The hint for a run that is stuck, or an empty text.
 pub fn advice(session: &Session) -> String {
-    reports::advice(session).unwrap_or_default().plain(&[])
+    report::advice(session).unwrap_or_default().plain(&[])
 }
 
 /// A sentence as a clause: without its capital and its full stop.

@@ -9,8 +9,8 @@ use super::report::{Exemption, Report};
 use crate::properties::random::{Random, try_apply};
 use crate::properties::script::Script;
 use crate::properties::tables::disturb;
+use raftwerk::internal::report::{Forecast, election_forecasts, entry_forecasts, wording};
 use raftwerk::raft::{Entry, RoleKind};
-use raftwerk::reports::{Forecast, election_forecasts, entry_forecasts, wording};
 use raftwerk::session::Session;
 use raftwerk::sim::{Command, Property, Sim, TraceEventKind};
 

@@ -9,11 +9,11 @@ use super::report::Report;
 use super::results::{Fact, Results, write_name};
 use super::retries::without_retries;
 use super::{earlier_terms, elections, losses, news, stalls};
+use raftwerk::internal::report::narration;
+use raftwerk::internal::text::{Part, Referent};
 use raftwerk::raft::{Entry, Replica, RoleKind};
-use raftwerk::reports::narration;
 use raftwerk::session::Session;
 use raftwerk::sim::Sim;
-use raftwerk::text::{Part, Referent};
 use std::collections::BTreeSet;
 use std::sync::LazyLock;
 

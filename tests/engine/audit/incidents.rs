@@ -8,9 +8,9 @@ use super::stalls::SYMPTOMS;
 use crate::common::new_run;
 use crate::properties::random::Random;
 use crate::seeds::seeds;
+use raftwerk::internal::report::causes;
 use raftwerk::raft::classic::Reads;
 use raftwerk::raft::{Family, ProtocolSettings, ReplicaId, StateMachineRequest};
-use raftwerk::reports::causes;
 use raftwerk::scenario::Run;
 use raftwerk::session::Session;
 use raftwerk::sim::{Command, Durations, Groups, LinkConditions, SyncMode};
@@ -107,7 +107,7 @@ fn fault(session: &Session, random: &mut Random) -> Vec<Command> {
             ids.iter().copied().map(crash).chain(ids.iter().map(restart)).collect()
         }
     };
-    commands.into_iter().map(Command::from).collect()
+    commands.into_iter().collect()
 }
 
 /// The run, and the position after its harmless fault.
@@ -117,7 +117,7 @@ pub fn incident(seed: u64) -> (Session, u64) {
     wait(&mut session, 6_000);
     let (replica, harmless) = (session.leader().map_or(ReplicaId(0), |it| it.0), session.position() + 1);
     let drift = Command::SetClock { replica, rate_ppm: 1_010_000 };
-    perform(&mut session, [random.pick(&[Command::StallDisk { replica, duration_us: 20_000 }, drift.into()])]);
+    perform(&mut session, [random.pick(&[Command::StallDisk { replica, duration_us: 20_000 }, drift])]);
     write(&mut session, 1);
     wait(&mut session, random.pick(&[2_000, 10_000]));
     for _ in 0..=random.below(3) {
@@ -195,7 +195,7 @@ fn print_chains() {
         println!("=== Seed {seed}: {} nodes, {protocol}, changed rules: {:?}", run.replicas, run.protocol.changes());
         println!("Settings: {:?}, {:?}, {:?}", run.protocol.timing(), run.links, run.extensions.disk);
         for placed in session.actions() {
-            let text = raftwerk::reports::wording::phrases(&session).command(&placed.command).plain(&[]);
+            let text = raftwerk::internal::report::wording::phrases(&session).command(&placed.command).plain(&[]);
             let detail = match placed.command {
                 Command::SetLink { conditions, .. } => format!("{conditions:?}"),
                 Command::Partition { groups } => {

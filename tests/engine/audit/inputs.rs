@@ -4,9 +4,9 @@
 
 use super::facts::{numbers, status, term};
 use super::report::Report;
-use raftwerk::decision::Replay;
+use raftwerk::internal::decision::Replay;
+use raftwerk::internal::report::{last_notable_change, narration, wording};
 use raftwerk::raft::{RoleKind, TaskKind, Verdict};
-use raftwerk::reports::{last_notable_change, narration, wording};
 use raftwerk::session::Session;
 use raftwerk::sim::{Command, DiskNote, HandledInput, InputSource, Sim, TraceEventKind, disk_notes_of, notes_of};
 use regex::Regex;

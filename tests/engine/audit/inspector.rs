@@ -3,8 +3,8 @@
 use super::report::{Exemption, Report};
 use super::{cases, disks, runs};
 use crate::seeds::seeds;
+use raftwerk::internal::page::inspector::{EventStatus, EventView, event_view};
 use raftwerk::raft::{Family, Log, Replica, ReplicaId, ReplicaSet, RoleKind, Value, Verdict};
-use raftwerk::reports::inspector::{EventStatus, EventView, event_view};
 use raftwerk::session::Session;
 use raftwerk::sim::{Command, EventName, NetworkMessage, Sim, TraceEventKind};
 use std::collections::BTreeMap;

@@ -3,9 +3,10 @@
 use super::facts::{headline, id};
 use super::staging::{Lecture, Pace, kraft_without_pre_vote};
 use crate::properties::script::open_link;
-use raftwerk::outcome::candidate_status::candidate_status;
+use raftwerk::internal::outcome::candidate_status::candidate_status;
+use raftwerk::internal::page::Callout;
+use raftwerk::internal::report::{causes, describe_defeat, narration};
 use raftwerk::raft::RoleKind;
-use raftwerk::reports::{Callout, causes, describe_defeat, narration};
 use raftwerk::scenario::Run;
 use raftwerk::session::Session;
 use raftwerk::sim::Command;

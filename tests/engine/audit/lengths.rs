@@ -2,7 +2,7 @@
 
 use super::{runs, staging};
 use crate::seeds::seeds;
-use raftwerk::reports::headline;
+use raftwerk::internal::report::headline;
 use raftwerk::session::Session;
 
 const USUAL_WORDS_MAX: usize = 11;

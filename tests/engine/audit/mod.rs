@@ -52,9 +52,9 @@ mod wording;
 
 use crate::properties::random::Random;
 use crate::seeds::{sample, seeds};
-use raftwerk::cause::Topic;
+use raftwerk::internal::cause::Topic;
+use raftwerk::internal::page::{Transition, applied_rules};
 use raftwerk::raft::Variant;
-use raftwerk::reports::{Transition, applied_rules};
 use raftwerk::scenario::Run;
 use raftwerk::session::Session;
 use raftwerk::sim::{command_of, disk_notes_of};
@@ -240,13 +240,13 @@ fn the_chains_of_open_requests_and_of_other_results_are_true() {
         let (mut playback, mut last_headline) =
             (Session::from_run(run.rewound()).expect("the run opens"), String::new());
         while playback.position() < end && playback.step() && playback.sim().violations().is_empty() {
-            let statement = raftwerk::reports::headline(&playback);
+            let statement = raftwerk::internal::report::headline(&playback);
             let text = facts::headline(&playback);
             let is_new = !playback.is_open() && std::mem::replace(&mut last_headline, text.clone()) != text;
             if is_new && matches!(statement.focus.topic, Topic::Request | Topic::Result) {
                 let mut session = playback.clone();
                 session.forget_ahead();
-                if let Some(chain) = raftwerk::reports::causes(&session, Some(statement.focus.topic)) {
+                if let Some(chain) = raftwerk::internal::report::causes(&session, Some(statement.focus.topic)) {
                     chains::audit_chain(&session, &chains::Past::of(&session), &chain, &mut report);
                 }
             }

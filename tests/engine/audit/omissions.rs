@@ -9,9 +9,9 @@ use super::{disks, runs};
 use crate::properties::random::Random;
 use crate::properties::script::{Script, id, raft};
 use crate::seeds::seeds;
-use raftwerk::cause::Topic;
+use raftwerk::internal::cause::Topic;
+use raftwerk::internal::report::causes;
 use raftwerk::raft::{ReplicaId, StateMachineRequest};
-use raftwerk::reports::causes;
 use raftwerk::session::Session;
 use raftwerk::sim::{Command, Sim, TraceEvent, TraceEventKind, inputs_of};
 use serde_json::{Value, json};
@@ -193,7 +193,7 @@ fn stale_read(seed: u64) -> Session {
     } else {
         (2..=3).for_each(|from| session.act(Command::SetCut { from: id(from), to: replica, is_cut: true }).unwrap());
         let stall = Command::StallDisk { replica, duration_us: 5_000_000 };
-        session.act(random.pick(&[stall, Command::Pause { replica }.into()])).unwrap();
+        session.act(random.pick(&[stall, Command::Pause { replica }])).unwrap();
         let _ = session.act(Command::Append { replica, key: 1, value: 1, count: 1 });
         session.run_ms(6_000);
         let _ = session.act(Command::Resume { replica });

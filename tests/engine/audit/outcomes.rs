@@ -7,9 +7,9 @@ use super::facts::{
 use super::report::{Exemption, Report};
 use super::{pauses, wording};
 use crate::properties::random::{Random, try_apply};
-use raftwerk::outcome::{outcomes, shares};
+use raftwerk::internal::outcome::{outcomes, shares};
+use raftwerk::internal::report;
 use raftwerk::raft::RoleKind;
-use raftwerk::reports;
 use raftwerk::scenario::Run;
 use raftwerk::session::Session;
 use raftwerk::sim::{Command, EventName, Placed, Sim, TraceEventKind};
@@ -209,7 +209,7 @@ fn counts_agree(session: &Session, answer: &Value, rows: &[Value]) -> bool {
 }
 
 pub fn audit(session: &Session, random: &mut Random, report: &mut Report) {
-    let (sim, answer) = (session.sim(), reports::outcomes(session, RUNS));
+    let (sim, answer) = (session.sim(), report::outcomes(session, RUNS));
     let (asked, rows, excluded): (Option<u32>, Vec<Value>, Vec<Value>) =
         (read(&answer["term"]), read(&answer["outcomes"]), read(&answer["excluded"]));
     for row in &rows {
@@ -252,7 +252,7 @@ pub fn audit(session: &Session, random: &mut Random, report: &mut Report) {
     if !counts_agree(session, &answer, &rows) {
         report.fault(session, "the counts are wrong".into(), || answer.to_string());
     }
-    let cards = reports::outcome_cards(session, &outcomes(session), Some(&shares(session, 3))).cards;
+    let cards = raftwerk::internal::page::outcome_cards(session, &outcomes(session), Some(&shares(session, 3))).cards;
     if cards.iter().flat_map(|it| numbers(&it.percent)).sum::<usize>() != 100 {
         report.fault(session, "the shares do not add up".into(), || format!("{cards:?}"));
     }

@@ -9,11 +9,11 @@ use crate::properties::script::{Script, kraft, raft};
 use crate::seeds::seeds;
 use crate::slow_disks::stall;
 use crate::unsynced::HOUR_US;
-use raftwerk::explain::Question;
-use raftwerk::outcome::candidate_status::candidate_status;
+use raftwerk::internal::explain::Question;
+use raftwerk::internal::outcome::candidate_status::candidate_status;
+use raftwerk::internal::report;
+use raftwerk::internal::report::{describe_defeat, wording};
 use raftwerk::raft::RoleKind;
-use raftwerk::reports;
-use raftwerk::reports::{describe_defeat, wording};
 use raftwerk::session::Session;
 use raftwerk::sim::{Command, Sim};
 use regex::Regex;
@@ -137,7 +137,7 @@ fn two_candidates_cannot_win_while_the_deciding_voter_is_paused() {
     time_out(&mut session, 1);
     time_out(&mut session, 2);
     assert_eq!(headline(&session), "Nodes 1 and 2 are candidates. Each needs 2 votes to win.");
-    let outcome = reports::outcomes(&session, 0)["excluded"][0]["text"].to_string();
+    let outcome = report::outcomes(&session, 0)["excluded"][0]["text"].to_string();
     for text in [answer(&session, 1), node_reason(&session, 1), outcome] {
         assert!(text.contains("while node 3 is paused."), "{text}");
     }

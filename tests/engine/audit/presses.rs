@@ -1,8 +1,8 @@
 //! Repeats an action as the button that it came from would act, independently of the product's moves.
 
 use super::blame::repeat;
+use raftwerk::internal::page::Bulk;
 use raftwerk::raft::RoleKind;
-use raftwerk::reports::Bulk;
 use raftwerk::session::Session;
 use raftwerk::sim::{Command, EventName, FlightName, Placed, Sim};
 
@@ -16,7 +16,7 @@ fn crossing_messages(sim: &Sim) -> Vec<FlightName> {
 
 fn drop_each(session: &mut Session, messages: Vec<FlightName>) {
     for (from, to, number, is_copy) in messages {
-        repeat(session, Command::Drop { from, to, number, is_copy }.into());
+        repeat(session, Command::Drop { from, to, number, is_copy });
     }
 }
 
@@ -32,10 +32,10 @@ pub fn is_drop_at_partition(original: &Session, placed: &Placed) -> bool {
 }
 
 /// `after` is the original cluster after the action.
-pub fn press(session: &mut Session, mut action: Command, is_planned: bool, after: &Sim) {
+pub fn press(session: &mut Session, mut command: Command, is_planned: bool, after: &Sim) {
     let leads = |sim: &Sim, id| sim.replica(id).is_some() && sim.status(id).unwrap().role == RoleKind::Leader;
     let sim = session.sim();
-    match &mut action {
+    match &mut command {
         Command::Append { replica, .. } if leads(after, *replica) && !leads(sim, *replica) => {
             *replica = sim.leader().map_or(*replica, |(leader, _)| leader);
         }
@@ -53,8 +53,8 @@ pub fn press(session: &mut Session, mut action: Command, is_planned: bool, after
         }
         _ => {}
     }
-    repeat(session, action);
-    match action {
+    repeat(session, command);
+    match command {
         Command::Partition { .. } | Command::SetCut { is_cut: true, .. }
             if !is_planned && crossing_messages(after).is_empty() =>
         {
@@ -63,7 +63,7 @@ pub fn press(session: &mut Session, mut action: Command, is_planned: bool, after
         Command::Drop { .. } if messages(after).is_empty() => drop_each(session, messages(session.sim())),
         Command::RunNow { event: EventName::Delivery { .. } } if messages(after).is_empty() => {
             for delivery in Bulk::DeliverUntilIdle.commands(session) {
-                repeat(session, delivery.into());
+                repeat(session, delivery);
             }
         }
         _ => {}

@@ -3,9 +3,10 @@
 use super::facts::{Template, has_role, id, log, needed, nodes, status, term, voter_sets};
 use super::report::Report;
 use crate::properties::random::Random;
-use raftwerk::explain::change;
+use raftwerk::internal::explain::change;
+use raftwerk::internal::page::{next_events, previews};
+use raftwerk::internal::report::wording;
 use raftwerk::raft::{Replica, RoleKind, Status, Verdict};
-use raftwerk::reports::{next_events, previews, wording};
 use raftwerk::session::Session;
 use raftwerk::sim::{Command, HandledInput, InputSource, Sim, TraceEventKind};
 use std::sync::LazyLock;

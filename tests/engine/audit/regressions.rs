@@ -1,8 +1,9 @@
 //! Regression tests for callouts, sentences and chains of causes that are easy to get wrong.
 
+use raftwerk::internal::page::Callout;
+use raftwerk::internal::page::inspector::past_event;
+use raftwerk::internal::report::{causes, narration, wording};
 use raftwerk::raft::{Family, ProtocolSettings, ReplicaId, Variant};
-use raftwerk::reports::inspector::past_event;
-use raftwerk::reports::{Callout, causes, narration, wording};
 use raftwerk::scenario::Run;
 use raftwerk::session::Session;
 use raftwerk::sim::Command;

@@ -3,8 +3,9 @@
 use super::cases;
 use super::facts::{advice, headline, id};
 use crate::properties::script::{Script, kraft, open_link, raft};
-use raftwerk::reports::wording::describe;
-use raftwerk::reports::{Forecast, Transition, applied_rules, election_forecasts, entry_forecasts, narration};
+use raftwerk::internal::page::{Transition, applied_rules};
+use raftwerk::internal::report::wording::describe;
+use raftwerk::internal::report::{Forecast, election_forecasts, entry_forecasts, narration};
 use raftwerk::session::{Demonstration, Session};
 use raftwerk::sim::Command;
 use serde_json::json;

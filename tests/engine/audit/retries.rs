@@ -7,12 +7,12 @@ use super::staging::{Lecture, Pace};
 use crate::properties::random::Random;
 use crate::properties::script::Script;
 use crate::seeds::seeds;
+use raftwerk::internal::report::narration;
+use raftwerk::internal::text::{Part, Referent, Sentence};
 use raftwerk::raft::{Entry, Family};
-use raftwerk::reports::narration;
 use raftwerk::scenario::Run;
 use raftwerk::session::Session;
 use raftwerk::sim::{ClientOptions, Command};
-use raftwerk::text::{Part, Referent, Sentence};
 
 /// The text with its writes named by their values alone, as the other audits expect them.
 pub fn without_retries(text: &str) -> String {

@@ -25,7 +25,7 @@ impl Recorder {
     fn apply(&mut self, command: Command) {
         let placed = Placed::manual(self.sim.steps(), self.sim.now_us(), command);
         if try_apply(&mut self.sim, command) {
-            self.run.commands.push(placed.into());
+            self.run.commands.push(placed);
         }
     }
 
@@ -165,12 +165,12 @@ pub fn crowded(seed: u64) -> Run {
             session.sim().flights().map(|(key, _)| key.to).filter(|to| ids.contains(to)).chain([any]).collect();
         let mut replica = random.pick(&receivers);
         match random.below(8) {
-            0 | 1 => perform(&mut session, Command::SetTimeout { replica, after_us: 0 }.into()),
+            0 | 1 => perform(&mut session, Command::SetTimeout { replica, after_us: 0 }),
             2..=4 => {
                 perform(&mut session, Command::StallDisk { replica, duration_us: 60_000_000 });
                 for _ in 0..3 {
                     let value = session.position();
-                    perform(&mut session, Command::Append { replica: leader, key: 0, value, count: 1 }.into());
+                    perform(&mut session, Command::Append { replica: leader, key: 0, value, count: 1 });
                     run(&mut session, random.below(12));
                 }
                 perform(&mut session, Command::StallDisk { replica, duration_us: 0 });
@@ -180,12 +180,10 @@ pub fn crowded(seed: u64) -> Run {
                 replica = session.sim().open_on().unwrap_or(replica);
             }
             6 => {
-                perform(&mut session, Command::Resign { replica: leader }.into());
-                perform(&mut session, Command::SetTimeout { replica: leader, after_us: 0 }.into());
+                perform(&mut session, Command::Resign { replica: leader });
+                perform(&mut session, Command::SetTimeout { replica: leader, after_us: 0 });
             }
-            _ => command(session.sim(), &mut random)
-                .into_iter()
-                .for_each(|command| perform(&mut session, command.into())),
+            _ => command(session.sim(), &mut random).into_iter().for_each(|command| perform(&mut session, command)),
         }
         let message = session
             .sim()
@@ -193,7 +191,7 @@ pub fn crowded(seed: u64) -> Run {
             .find(|(key, _)| key.to == replica)
             .map(|(key, _)| (key.from, key.to, key.number, key.is_copy));
         if let Some(message) = message {
-            perform(&mut session, Command::RunNow { event: message.into() }.into());
+            perform(&mut session, Command::RunNow { event: message.into() });
         }
     }
     session.step();

@@ -1,9 +1,10 @@
 //! The texts of particular events that have several inputs or several changes of role.
 
 use super::regressions::{assert_says, open, quotation, sentence};
-use raftwerk::explain::{Question, QuestionAnswer};
-use raftwerk::reports::inspector::past_event;
-use raftwerk::reports::{StepFilter, listed_steps, narration, wording};
+use raftwerk::internal::explain::{Question, QuestionAnswer};
+use raftwerk::internal::page::inspector::past_event;
+use raftwerk::internal::page::{StepFilter, listed_steps};
+use raftwerk::internal::report::{narration, wording};
 use raftwerk::sim::TraceEventKind;
 
 const RESIGNED_LEADER_TIMES_OUT: &str =

@@ -3,12 +3,12 @@
 use super::facts::{has_role, id, is_running, log, newest_leader};
 use crate::properties::random::Random;
 use crate::properties::script::Script;
+use raftwerk::internal::page::Bulk;
 use raftwerk::raft::classic::Reads;
 use raftwerk::raft::kraft::VoterSource;
 use raftwerk::raft::{
     Family, MemberChange, ProtocolSettings, ReplicaId, ReplicaSet, RoleKind, StateMachineRequest, TimerKind,
 };
-use raftwerk::reports::Bulk;
 use raftwerk::scenario::Run;
 use raftwerk::session::Session;
 use raftwerk::sim::{ClientOptions, Command, EventName, FlightName, Groups, Sim, Writes, client_id};

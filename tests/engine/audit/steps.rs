@@ -5,8 +5,8 @@ use super::facts::{id, numbers};
 use super::report::{Exemption, Report};
 use super::{disks, inputs, runs, step_results};
 use crate::seeds::seeds;
+use raftwerk::internal::page::{ShownSteps, StepFilter, listed_steps};
 use raftwerk::raft::{MemberChange, ReplicaId, RoleKind, StateMachineRequest, Verdict};
-use raftwerk::reports::{ShownSteps, StepFilter, listed_steps};
 use raftwerk::session::Session;
 use raftwerk::sim::{Command, HandledInput, InputSource, TraceEventKind};
 

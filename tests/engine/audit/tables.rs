@@ -5,8 +5,8 @@ use super::runs;
 use crate::properties::random::Random;
 use crate::properties::tables::table;
 use crate::seeds::seeds;
+use raftwerk::internal::setup::{Problem, Table, evaluate};
 use raftwerk::session::Session;
-use raftwerk::setup::{Problem, Table, evaluate};
 
 const INCORRECT_RUN: Exemption = Exemption { reason: "a run has a disabled rule or a violation", percent_max: 40 };
 

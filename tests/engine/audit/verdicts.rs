@@ -2,8 +2,8 @@
 
 use super::facts::{Nodes, is_quorum, named_nodes, status, those, voter_sets};
 use super::report::Report;
+use raftwerk::internal::page::{AppliedRule, rule_wording};
 use raftwerk::raft::{Family, RequestError, Variant, Verdict};
-use raftwerk::reports::{AppliedRule, rule_wording};
 use raftwerk::session::Session;
 use raftwerk::sim::{Sim, TraceEventKind};
 use regex::Regex;

@@ -4,8 +4,8 @@ use super::facts::{
     Template, headline, id, is_same, leaders, log, named_nodes, numbers, status, suffices, term, those, voter_sets,
 };
 use super::report::{Exemption, Report};
+use raftwerk::internal::report::wording;
 use raftwerk::raft::{Encoder, Entry, Replica, RoleKind};
-use raftwerk::reports::wording;
 use raftwerk::session::Session;
 use raftwerk::sim::{Sim, TraceEventKind};
 use serde_json::json;

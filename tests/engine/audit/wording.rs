@@ -4,9 +4,9 @@
 
 use super::decisions::sentence;
 use super::report::Report;
-use raftwerk::explain::Question;
-use raftwerk::reports;
-use raftwerk::reports::{describe_last_event, export, last_notable_change, narration, wording};
+use raftwerk::internal::explain::Question;
+use raftwerk::internal::report;
+use raftwerk::internal::report::{describe_last_event, export, last_notable_change, narration, wording};
 use raftwerk::session::Session;
 use raftwerk::sim::{Command, EventName, TraceEventKind, inputs_of};
 
@@ -87,7 +87,7 @@ pub fn audit_moment(session: &Session, report: &mut Report) {
         .chain(ends.max().map(|offset| Question::WhyNotCommitted { offset }))
         .chain([Question::WhyNobodyElected]);
     let mut texts: Vec<_> = questions.map(|it| ("ask", wording::answer(session, it).plain(&[]))).collect();
-    texts.extend(reports::pending(session, 20).0.into_iter().map(|it| ("pending", it.text)));
+    texts.extend(report::pending(session, 20).0.into_iter().map(|it| ("pending", it.text)));
     texts.extend(sim.violations().iter().map(|it| ("violations", wording::violation(session, it).plain(&[]))));
     let first = last.saturating_sub(20).max(1);
     texts.extend(export::lines(session, first, last).into_iter().filter(|it| it.step > 0).map(|it| ("trace", it.text)));
@@ -95,10 +95,10 @@ pub fn audit_moment(session: &Session, report: &mut Report) {
         "mermaid",
         export::mermaid(session, first, last).replace(&wording::changed_rules_notice(session).1, ""),
     ));
-    let statement = reports::headline(session);
+    let statement = report::headline(session);
     texts.extend([("the headline", statement.text.plain(&[])), ("its reason", statement.reason.plain(&[]))]);
     if !session.base().protocol.changes().is_empty() {
-        let causes = reports::causes(session, None).unwrap_or_default();
+        let causes = report::causes(session, None).unwrap_or_default();
         // A link may go on to say what the standard rule would do.
         let links = causes["links"].as_array().into_iter().flatten().filter_map(|it| it["text"].as_str());
         texts.extend(links.filter(|it| !it.to_lowercase().contains("standard")).map(|it| ("causes", it.to_owned())));

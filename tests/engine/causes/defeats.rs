@@ -4,9 +4,9 @@ use super::{explained, text};
 use crate::audit::incidents::incident;
 use crate::common::new_run;
 use crate::properties::script::{Script, id};
-use raftwerk::cause::Topic;
+use raftwerk::internal::cause::Topic;
+use raftwerk::internal::report::{causes, stable_causes};
 use raftwerk::raft::{Family, RoleKind};
-use raftwerk::reports::{causes, stable_causes};
 use raftwerk::session::Session;
 use raftwerk::sim::Command;
 

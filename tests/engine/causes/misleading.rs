@@ -4,9 +4,9 @@ use super::{LEADER, text, write};
 use crate::audit::incidents::incident;
 use crate::common::new_run;
 use crate::properties::script::Script;
-use raftwerk::cause::Topic;
+use raftwerk::internal::cause::Topic;
+use raftwerk::internal::report::{causes, wording};
 use raftwerk::raft::{Family, ReplicaId, RoleKind};
-use raftwerk::reports::{causes, wording};
 use raftwerk::scenario::Run;
 use raftwerk::session::Session;
 use raftwerk::sim::Command;
@@ -197,7 +197,7 @@ fn a_timeout_that_is_forced_on_a_busy_node_does_not_expire() {
         let (mut session, replica) = (Session::from_run(new_run(family, 3, 1)).unwrap(), ReplicaId(1));
         assert!(session.elect(LEADER));
         session.run_ms(2_000);
-        session.act_all(&[Command::StallDisk { replica, duration_us: 700_000 }, write(1).into()]).unwrap();
+        session.act_all(&[Command::StallDisk { replica, duration_us: 700_000 }, write(1)]).unwrap();
         while !session.sim().has_unfinished_work(replica) && session.step() {}
         session.act(Command::RunNow { event: session.sim().campaign(replica).unwrap() }).unwrap();
         let forced = session.position();

@@ -9,9 +9,9 @@ use crate::audit::runs::demonstrations;
 use crate::common::new_run;
 use crate::properties::random::Random;
 use crate::seeds::seeds;
-use raftwerk::cause::Topic;
+use raftwerk::internal::cause::Topic;
+use raftwerk::internal::report::causes;
 use raftwerk::raft::{Family, Payload, ReplicaId, RoleKind, Variant};
-use raftwerk::reports::causes;
 use raftwerk::scenario::Run;
 use raftwerk::session::Session;
 use raftwerk::sim::{Command, Groups, LinkConditions, MarkKind, Plan};
@@ -44,7 +44,7 @@ fn play(family: Family, seed: u64, faults: &[Fault], end_ms: u64) -> Session {
     let mut session = Session::from_run(new_run(family, 5, seed)).unwrap();
     assert!(session.elect(LEADER));
     for &(at_ms, command) in faults.iter().flatten() {
-        session.schedule(Plan { at_us: at_ms * 1_000, command: command }).unwrap();
+        session.schedule(Plan { at_us: at_ms * 1_000, command }).unwrap();
     }
     while session.next_due_us() <= end_ms * 1_000 && session.step_unseen() {}
     session.look_back();

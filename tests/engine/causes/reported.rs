@@ -4,9 +4,9 @@ use super::{LEADER, crash, play, text, write};
 use crate::audit::runs::demonstrations;
 use crate::common::new_run;
 use crate::properties::script::Script;
-use raftwerk::cause::Topic;
+use raftwerk::internal::cause::Topic;
+use raftwerk::internal::report::{causes, narration};
 use raftwerk::raft::{Family, ProtocolSettings, ReplicaId, StateMachineRequest};
-use raftwerk::reports::{causes, narration};
 use raftwerk::scenario::Run;
 use raftwerk::session::Session;
 use raftwerk::sim::{Command, Durations, LinkConditions, PPM, SyncMode};
@@ -111,7 +111,7 @@ fn a_fault_that_only_shifted_the_timing_is_not_a_cause() {
     for (family, seed) in Family::ALL.into_iter().flat_map(|family| (0..20).map(move |seed| (family, seed))) {
         let mut session = Session::from_run(new_run(family, 5, seed)).unwrap();
         assert!(session.elect(LEADER));
-        session.act_all(&[Command::StallDisk { replica: LEADER, duration_us: 200_000 }, write(1).into()]).unwrap();
+        session.act_all(&[Command::StallDisk { replica: LEADER, duration_us: 200_000 }, write(1)]).unwrap();
         session.run_ms(if seed % 2 == 0 { 30_000 } else { 300 });
         session.act(crash(0)).unwrap();
         while session.leader().is_none() && session.step() {}
@@ -122,7 +122,7 @@ fn a_fault_that_only_shifted_the_timing_is_not_a_cause() {
 #[test]
 fn the_headline_and_the_chain_blame_slow_links_and_not_a_harmless_disk() {
     for session in [SLOW_LINKS_AND_APPLY, SLOW_LINKS_AND_SYNC].map(open) {
-        let reason = raftwerk::reports::headline(&session).reason.plain(&[]);
+        let reason = raftwerk::internal::report::headline(&session).reason.plain(&[]);
         assert!(reason.starts_with("A round trip takes up to 8000 ms"), "{reason}");
         check(&session, None, &["latency"], &["a message takes up to 4", "on all links"]);
     }
@@ -156,7 +156,7 @@ fn blocked_links_are_listed_and_a_sync_mode_without_a_duration_is_not_a_cause() 
     let cuts = (1..4).map(|from| (6_000, Command::SetCut { from: ReplicaId(from), to: LEADER, is_cut: true }));
     let mut session = play(Family::PAPER, 1, &[cuts.collect()], 6_500);
     let durations = Durations::new(0, 0, 0, SyncMode::Background);
-    session.act_all(&[Command::SetDurations { replica: LEADER, durations }, write(1).into()]).unwrap();
+    session.act_all(&[Command::SetDurations { replica: LEADER, durations }, write(1)]).unwrap();
     session.run_ms(500);
     check(&session, None, &["blocked_links"], &["the links 2 → 1, 3 → 1 and 4 → 1"]);
 }
@@ -233,7 +233,7 @@ fn a_frozen_leader_is_the_cause_of_its_step_down_after_any_time() {
             durations: Durations::new(sync_us, apply_us, 0, SyncMode::default()),
         };
         for (kind, freeze) in [
-            ("pause", Command::Pause { replica }.into()),
+            ("pause", Command::Pause { replica }),
             ("sync_time", slow(duration_us, 0)),
             ("apply_time", slow(0, duration_us)),
             ("disk_stall", Command::StallDisk { replica, duration_us }),

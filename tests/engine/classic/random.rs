@@ -119,7 +119,7 @@ impl Trial {
         if self.sim.perform(placed).is_err() {
             return false;
         }
-        self.commands.push(placed.into());
+        self.commands.push(placed);
         self.check();
         true
     }

@@ -32,7 +32,7 @@ fn a_backup_lacks_the_later_entries_and_the_leader_repairs_the_node() {
         commit(&mut session, 3);
         let restore = Command::RestartFromBackup { replica: NODE };
         assert!(session.act(restore).is_err(), "the node is up");
-        session.act_all(&[crash(1).into(), restore]).unwrap();
+        session.act_all(&[crash(1), restore]).unwrap();
         assert_eq!(notes(&session), [DiskNote::BackupRestored { taken_us, offset, entries: 3 }]);
         assert_eq!((end(&session), causes(&session)), (offset, vec![(NODE, LossCause::Backup)]));
         wait(&mut session, 5_000_000);
@@ -47,7 +47,7 @@ fn a_damaged_entry_truncates_the_later_entries_and_in_kraft_its_batch() {
         commit(&mut session, 3);
         let before = end(&session);
         let truncate = Command::RestartTruncated { replica: NODE, offset: (before - 2).try_into().unwrap() };
-        session.act_all(&[crash(1).into(), truncate]).unwrap();
+        session.act_all(&[crash(1), truncate]).unwrap();
         assert_eq!(notes(&session), [DiskNote::LogDamaged { offset: before - lost, entries: lost }]);
         assert_eq!((end(&session), causes(&session)), (before - lost, vec![(NODE, LossCause::Damaged)]));
     }
@@ -84,10 +84,10 @@ fn random_losses_replay_from_their_links_and_every_violation_follows_one() {
             let replica = faults.node(session.sim());
             let actions = match faults.below(60) {
                 0 => vec![Command::TakeBackup { replica }],
-                1 => vec![crash(replica.0).into(), Command::RestartFromBackup { replica }],
-                2 => vec![crash(replica.0).into(), Command::RestartTruncated { replica, offset: faults.below(12) }],
+                1 => vec![crash(replica.0), Command::RestartFromBackup { replica }],
+                2 => vec![crash(replica.0), Command::RestartTruncated { replica, offset: faults.below(12) }],
                 3 => vec![set_interval(replica.0, faults.below(2) * 900_000)],
-                4..=9 => vec![Command::Restart { replica, is_wiped: false }.into()],
+                4..=9 => vec![Command::Restart { replica, is_wiped: false }],
                 _ => faults.actions(session.sim()),
             };
             actions.into_iter().for_each(|action| _ = session.act(action));

@@ -161,7 +161,7 @@ fn actions_move_the_end_of_a_sync_in_progress() {
         }
         let number = session.sim().busy(LEADER).unwrap().task.try_into().unwrap();
         let run_now = Command::RunNow { event: EventName::Task { replica: LEADER, number } };
-        for action in [set_durations(0, syncing(5_000, SyncMode::Blocking)), set_interval(0, 1_000), run_now.into()] {
+        for action in [set_durations(0, syncing(5_000, SyncMode::Blocking)), set_interval(0, 1_000), run_now] {
             let mut ended = session.clone();
             ended.act(action).unwrap();
             assert!(notes(&ended).contains(&DiskNote::WorkFinished { work: WorkKind::Sync, duration_us: 10_000 }));
@@ -204,7 +204,7 @@ fn a_crash_during_a_sync_loses_the_write_within_the_assumptions() {
 fn a_stall_postpones_periodic_syncs() {
     for (stall_us, lost) in [(0, 0), (5_000_000, 1)] {
         let mut session = idle(Family::Classic);
-        session.act_all(&[set_interval(1, 100_000), stall(1, stall_us), write(0, 1).into()]).unwrap();
+        session.act_all(&[set_interval(1, 100_000), stall(1, stall_us), write(0, 1)]).unwrap();
         wait(&mut session, 1_000_000);
         let end = session.sim().committed_log().end_offset();
         assert_eq!(session.sim().first_unsynced(ReplicaId(1), session.playhead_us()), (lost > 0).then_some(end - 1));

@@ -3,8 +3,8 @@
 use crate::seeds::seeds;
 use crate::slow_disks::{MODES, production, set_durations, settled, stall, syncing, write};
 use crate::unsynced::{commit, crash, lost_write, restart, wait};
+use raftwerk::internal::report::{narration, wording};
 use raftwerk::raft::{Family, ReplicaId};
-use raftwerk::reports::{narration, wording};
 use raftwerk::session::Session;
 use raftwerk::sim::{Command, Durations, Groups, MarkKind, Property, SyncMode};
 
@@ -27,7 +27,7 @@ fn assert_headline(session: &Session, expected: &str) {
 /// Checks the first answer of *Why?*.
 #[track_caller]
 fn assert_why(session: &Session, expected: &str) {
-    let chain = raftwerk::reports::causes(session, None).expect("a chain").to_string();
+    let chain = raftwerk::internal::report::causes(session, None).expect("a chain").to_string();
     assert!(chain.contains(expected), "{chain}");
 }
 
@@ -79,14 +79,12 @@ fn a_stalled_leader_is_replaced_only_if_its_sync_blocks() {
     for mode in MODES {
         for mut session in each_cluster(3) {
             let leader = session.leader();
-            session
-                .act_all(&[set_durations(0, syncing(0, mode)), stall(0, 120 * SECOND_US), write(0, 1).into()])
-                .unwrap();
+            session.act_all(&[set_durations(0, syncing(0, mode)), stall(0, 120 * SECOND_US), write(0, 1)]).unwrap();
             wait_s(&mut session, 30);
             assert_eq!(session.leader() == leader, mode == SyncMode::Background);
             match mode {
                 SyncMode::Background => assert_headline(&session, "not committing. The disk of node 1 is stalled."),
-                _ => assert_why(&session, "stall"),
+                SyncMode::Blocking => assert_why(&session, "stall"),
             }
         }
     }
@@ -109,7 +107,7 @@ fn a_member_that_is_restored_from_a_backup_has_its_lost_entries_named() {
     let mut session = cluster(Family::Classic, 3, 1);
     session.act(Command::TakeBackup { replica: ReplicaId(2) }).unwrap();
     commit(&mut session, 3);
-    session.act_all(&[crash(2).into(), Command::RestartFromBackup { replica: ReplicaId(2) }]).unwrap();
+    session.act_all(&[crash(2), Command::RestartFromBackup { replica: ReplicaId(2) }]).unwrap();
     let brief = narration(&session, false).brief.plain(&[]);
     assert!(brief.starts_with("Node 3’s disk") && brief.ends_with("loses entry 2 to entry 4."), "{brief}");
 }

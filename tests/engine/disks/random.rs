@@ -20,8 +20,8 @@ fn start(run: Run) -> Sim {
     Session::from_run(run).unwrap().sim().clone()
 }
 
-fn perform(sim: &mut Sim, action: Command) -> bool {
-    sim.perform(Placed::manual(sim.steps(), sim.now_us(), action.into())).is_ok()
+fn perform(sim: &mut Sim, command: Command) -> bool {
+    sim.perform(Placed::manual(sim.steps(), sim.now_us(), command)).is_ok()
 }
 
 /// Plays a random run, and looks at the cluster after each step.
@@ -145,11 +145,9 @@ fn a_cluster_commits_again_once_its_faults_end() {
         }
         perform(&mut sim, Command::SetLink { link: None, conditions: LinkConditions::default() });
         for ReplicaId(node) in sim.ids() {
-            for action in [
-                restart(node).into(),
-                stall(node, 0),
-                set_durations(node, syncing(5_000, MODES[faults.below(2) as usize])),
-            ] {
+            for action in
+                [restart(node), stall(node, 0), set_durations(node, syncing(5_000, MODES[faults.below(2) as usize]))]
+            {
                 perform(&mut sim, action);
             }
         }

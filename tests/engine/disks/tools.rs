@@ -2,10 +2,10 @@
 
 use crate::slow_disks::{production, set_durations, settled, stall, syncing};
 use crate::unsynced::{HOUR_US, crash, power_failure, wait};
-use raftwerk::experiment::{Design, Preset, Setting, Study};
 use raftwerk::hunt::{FoundRun, RandomSearch, SearchCriteria};
+use raftwerk::internal::experiment::{Design, Preset, Setting, Study};
+use raftwerk::internal::report::election_forecasts;
 use raftwerk::raft::{Family, ReplicaId};
-use raftwerk::reports::election_forecasts;
 use raftwerk::scenario::{InputError, Run};
 use raftwerk::session::Session;
 use raftwerk::sim::{Durations, SyncMode};
@@ -29,7 +29,7 @@ fn study(session: &Session, preset: Preset, sync_ms: u32) -> Result<Study, Input
 #[test]
 fn a_forecast_adds_both_syncs_to_the_round_trip_and_names_a_stall() {
     let mut session = settled(production(Family::Classic, 3, 1, 2_000));
-    session.act_all(&[crash(0).into(), stall(2, 500_000)]).unwrap();
+    session.act_all(&[crash(0), stall(2, 500_000)]).unwrap();
     let row = election_forecasts(&session).remove(1);
     assert!(row.subject.starts_with('✓') && row.reason.ends_with("the stalled disk of node 3."), "{row:?}");
     assert!(session.demonstrate(row.demonstration.unwrap()).is_some());

@@ -1,7 +1,7 @@
 //! Partial connectivity in the paper's Raft, with and without PreVote and its lease rule.
 
 use super::{LINKS, SECOND_US, at, check_scenario, cut, leaders, only, pass};
-use raftwerk::explain::{Question, QuestionAnswer, ask};
+use raftwerk::internal::explain::{Question, QuestionAnswer, ask};
 use raftwerk::raft::classic::{ClassicSettings, Rules, WhenRefused};
 use raftwerk::raft::{ProtocolSettings, ReplicaId, ReplicaSet, RoleKind, Timer, TimerKind};
 use raftwerk::scenario::{Run, Start};

@@ -1,7 +1,7 @@
 //! Partial connectivity in KRaft.
 
 use super::{LINKS, SECOND_US, at, check_scenario, cut, leaders, only, pass};
-use raftwerk::explain::{Question, QuestionAnswer, ask};
+use raftwerk::internal::explain::{Question, QuestionAnswer, ask};
 use raftwerk::raft::kraft::{KRaftSettings, Rules};
 use raftwerk::raft::{ProtocolSettings, ReplicaId, ReplicaSet, RoleKind};
 use raftwerk::scenario::{Run, Start};

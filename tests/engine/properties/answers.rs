@@ -1,10 +1,11 @@
 //! The explanations of particular situations.
 
 use crate::properties::script::{Script, id, kraft, open, open_link, raft};
-use raftwerk::explain::{Question, reason};
+use raftwerk::internal::explain::{Question, reason};
+use raftwerk::internal::page::{Logs, RunLogs, Selected, SlotState, details};
+use raftwerk::internal::report::wording::{describe, phrases};
+use raftwerk::internal::report::{fields, narration, wording};
 use raftwerk::raft::Replica;
-use raftwerk::reports::wording::{describe, phrases};
-use raftwerk::reports::{Logs, RunLogs, Selected, SlotState, details, fields, narration, wording};
 use raftwerk::session::{Condition, Demonstration, Search, Session};
 use serde_json::{Value, json};
 

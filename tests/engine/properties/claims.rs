@@ -2,15 +2,16 @@
 
 use crate::properties::random::{Random, try_apply};
 use crate::seeds::{is_quick, seeds};
-use raftwerk::explain::{
+use raftwerk::hunt::RandomRun;
+use raftwerk::internal::explain::{
     Headline, Question, QuestionAnswer, ask, commit_status, headline, holders, is_superseded, prospect, reach, reason,
 };
-use raftwerk::hunt::RandomRun;
+use raftwerk::internal::page::{Logs, RunLogs, SlotState};
+use raftwerk::internal::report::wording;
+use raftwerk::internal::text::LANGUAGES;
 use raftwerk::raft::{Entry, Log, Replica, ReplicaId, ReplicaSet, RoleKind, Traffic, Verdict, Voters};
-use raftwerk::reports::{Logs, RunLogs, SlotState, wording};
 use raftwerk::session::{Condition, Session};
 use raftwerk::sim::{Command, EventName, LinkConditions, Sim, TraceEventKind};
-use raftwerk::text::LANGUAGES;
 use serde_json::{Value, json};
 use std::collections::{BTreeMap, BTreeSet};
 

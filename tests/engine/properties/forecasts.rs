@@ -3,9 +3,9 @@
 use crate::properties::random::Random;
 use crate::properties::tables::{cluster, disturb, start, table};
 use crate::seeds::{is_quick, seeds};
-use raftwerk::explain::entry_on;
+use raftwerk::internal::explain::entry_on;
+use raftwerk::internal::report::{Outlook, election_forecasts, entry_forecasts, outlooks};
 use raftwerk::raft::{Family, RoleKind};
-use raftwerk::reports::{Outlook, election_forecasts, entry_forecasts, outlooks};
 use raftwerk::session::{Demonstration, Session};
 
 fn verdicts(logs: &str) -> Vec<String> {

@@ -2,9 +2,9 @@
 //! runs keep.
 
 use crate::properties::script::{Script, id, kraft, open, open_link};
+use raftwerk::internal::report::wording::phrases;
 use raftwerk::raft::kraft::{Behaviour, Note};
 use raftwerk::raft::{ChangeError, Either, ProtocolSettings, RequestError, RoleKind, Timer, TimerKind, Traffic};
-use raftwerk::reports::wording::phrases;
 use raftwerk::scenario::run_to_wire;
 use raftwerk::session::Session;
 use raftwerk::sim::{TraceEvent, TraceEventKind};

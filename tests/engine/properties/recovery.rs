@@ -5,8 +5,8 @@
 
 use crate::properties::random::{Random, try_apply};
 use crate::seeds::seeds;
-use raftwerk::explain::{QuestionAnswer, prospect};
 use raftwerk::hunt::RandomRun;
+use raftwerk::internal::explain::{QuestionAnswer, prospect};
 use raftwerk::raft::kraft::{Bootstrap, KRaftSettings};
 use raftwerk::raft::{Fault, ProtocolSettings, Replica, ReplicaId, ReplicaSet, RoleKind};
 use raftwerk::sim::{Command, LinkConditions, PPM, Property, Sim};

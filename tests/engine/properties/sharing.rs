@@ -37,7 +37,7 @@ fn use_randomly(session: &mut Session, random: &mut Random) -> bool {
     let command = random.pick(&[any, any, crash, Command::Restart { replica: id(1), is_wiped: false }]);
     match random.below(24) {
         0..=3 => return session.act(command).is_ok(),
-        4..=8 => return session.schedule(Plan { at_us, command: command.into() }).is_ok(),
+        4..=8 => return session.schedule(Plan { at_us, command: command }).is_ok(),
         9 => return session.act_all(&[command, random.command(session.sim())]).is_ok(),
         10 => return session.undo(),
         11 => return session.redo(),
@@ -80,9 +80,7 @@ fn any_run_survives_sharing_and_a_rejected_action_changes_nothing() {
 #[test]
 fn a_skipped_plan_stays_skipped_in_a_link() {
     let mut session = raft(3, &json!({}));
-    session
-        .schedule(Plan { at_us: 1_000_000, command: command(json!({"restart": {"replica": 1}})).into() })
-        .expect("a plan");
+    session.schedule(Plan { at_us: 1_000_000, command: command(json!({"restart": {"replica": 1}})) }).expect("a plan");
     session.run_ms(3_000);
     session.crash(1);
     session.run_ms(3_000);
@@ -104,7 +102,7 @@ fn a_feasible_plan_that_precedes_the_commands_of_a_file_runs_after_them() {
 #[test]
 fn times_that_a_link_cannot_hold_are_not_accepted() {
     let mut session = raft(1, &json!({}));
-    assert!(session.schedule(Plan { at_us: u64::MAX - 1, command: Command::Heal.into() }).is_err());
+    assert!(session.schedule(Plan { at_us: u64::MAX - 1, command: Command::Heal }).is_err());
     session.crash(1);
     session.set_playhead(u64::MAX - 1);
     assert_reopens(&session, "at the latest time");

@@ -2,12 +2,12 @@
 
 use crate::properties::random::Random;
 use crate::seeds::seeds;
+use raftwerk::internal::report::{finding, narration};
+use raftwerk::internal::setup::paste::{Answer, Meaning, Scope};
+use raftwerk::internal::setup::{Cell, Column, Role, Table, evaluate, paste};
 use raftwerk::raft::{Family, ProtocolSettings, Replica, ReplicaId, Verdict};
-use raftwerk::reports::{finding, narration};
 use raftwerk::scenario::Run;
 use raftwerk::session::Session;
-use raftwerk::setup::paste::{Answer, Meaning, Scope};
-use raftwerk::setup::{Cell, Column, Role, Table, evaluate, paste};
 use raftwerk::sim::{Command, Groups, TraceEventKind};
 
 pub fn table(logs: &str) -> Table {
@@ -177,7 +177,7 @@ fn arbitrary_tables_give_a_finding_or_a_run() {
         if let Some(run) = outcome.run {
             let mut session = Session::from_run(run).unwrap();
             assert_eq!(session.difference(), None);
-            assert!(raftwerk::reports::entry_forecasts(&session).iter().all(|it| !it.reason.is_empty()));
+            assert!(raftwerk::internal::report::entry_forecasts(&session).iter().all(|it| !it.reason.is_empty()));
             session.seek(100);
         }
     }

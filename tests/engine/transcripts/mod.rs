@@ -28,11 +28,11 @@
 //! and `names a b c`. Raft also accepts `no-op`, `pre-vote`, `check-quorum`, `step-down-when-rejected`, `pipelining`,
 //! `term-hint`, `two-sided-hint` and `non-voters a,b`.
 
-use raftwerk::explain::Question;
+use raftwerk::internal::explain::Question;
+use raftwerk::internal::report::wording::{answer_code, describe, language, phrases, plain, short_node_name, words};
 use raftwerk::raft::classic::{Backtracking, ClassicSettings, WhenRefused};
 use raftwerk::raft::kraft::KRaftSettings;
 use raftwerk::raft::{Family, Log, MemberChange, ProtocolSettings, Replica, ReplicaId, ReplicaSet, Timer, TimerKind};
-use raftwerk::reports::wording::{answer_code, describe, language, phrases, plain, short_node_name, words};
 use raftwerk::scenario::{Run, Start};
 use raftwerk::session::Session;
 use raftwerk::sim::{Command, EventName, Groups};

@@ -110,9 +110,7 @@ fn wanted() -> Vec<(String, Run)> {
     let mut planned = Session::from_run(Run::default()).expect("it opens");
     for (at_us, replica) in [(500_000, 1), (1_500_000, 2), (90_000_000, 3)] {
         planned
-            .schedule(
-                Plan { at_us, command: Command::Crash { replica: ReplicaId(replica), keep_unflushed: true } }.into(),
-            )
+            .schedule(Plan { at_us, command: Command::Crash { replica: ReplicaId(replica), keep_unflushed: true } })
             .expect("it waits");
     }
     planned.seek(120);

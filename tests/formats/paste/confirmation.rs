@@ -2,8 +2,8 @@
 
 use super::layouts::{Random, join};
 use crate::seeds::seeds;
-use raftwerk::setup::paste::{Answer, Meaning, Scope, read};
-use raftwerk::setup::{Column, Role, Row};
+use raftwerk::internal::setup::paste::{Answer, Meaning, Scope, read};
+use raftwerk::internal::setup::{Column, Role, Row};
 
 const PLAIN: [&str; 9] = [
     "S1: 1 1 2\nS2: 1\nS3:",

@@ -1,7 +1,7 @@
 //! The pastes in `examples.txt`, their variants, and the limits.
 
-use raftwerk::setup::paste::{Answer, BYTES_MAX, Meaning, PasteError, read};
-use raftwerk::setup::{Column, Role, Row};
+use raftwerk::internal::setup::paste::{Answer, BYTES_MAX, Meaning, PasteError, read};
+use raftwerk::internal::setup::{Column, Role, Row};
 
 pub struct Example {
     pub title: &'static str,

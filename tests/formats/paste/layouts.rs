@@ -2,9 +2,9 @@
 
 use super::examples::{describe_rows, examples};
 use crate::seeds::seeds;
+use raftwerk::internal::setup::paste::{Answer, Meaning, Scope, read};
+use raftwerk::internal::setup::{Column, Role, Row};
 use raftwerk::raft::ReplicaId;
-use raftwerk::setup::paste::{Answer, Meaning, Scope, read};
-use raftwerk::setup::{Column, Role, Row};
 use raftwerk::sim::{Stream, scale};
 
 pub struct Random(Stream);

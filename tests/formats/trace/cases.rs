@@ -1,7 +1,8 @@
 //! Small logs in the forms that people and systems produce. Most contain one true fault.
 
 use crate::trace::files::{case, fault_lines, import, replay_of, table, text, try_import};
-use raftwerk::reports::logs::{EXAMPLE, Imported, narration, plain, report, scene};
+use raftwerk::internal::page::logs::{EXAMPLE, Imported, narration, plain, scene};
+use raftwerk::internal::report::log_report as report;
 use raftwerk::trace::{FileProblem, Import, Importer, Limit, ReadError, Replay, Verdict, main_section};
 use serde_json::{Map, Value, json};
 
@@ -285,6 +286,6 @@ fn the_timeline_does_not_grow_with_the_number_of_elections() {
         format!("{{\"node\":1,\"role\":\"{}\",\"term\":{}}}\n", ["candidate", "leader"][term % 2], term / 2)
     };
     let timeline =
-        raftwerk::reports::logs::leadership_timeline(&at_end(text((2..20_000).map(line).collect::<String>())));
+        raftwerk::internal::page::logs::leadership_timeline(&at_end(text((2..20_000).map(line).collect::<String>())));
     assert!((100..=1_000).contains(&(timeline.campaigns.len() + timeline.periods.len())));
 }

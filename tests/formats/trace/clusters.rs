@@ -3,9 +3,10 @@
 use crate::seeds::seeds;
 use crate::trace::files::{Files, cluster, fault_lines, faults, import, path, replay_of, table, text, try_import};
 use crate::trace::student::Cluster;
+use raftwerk::internal::page::PlaybackMsg;
+use raftwerk::internal::page::logs::{ImportedLogs, leadership_timeline, narration, plain, scene, state_table};
+use raftwerk::internal::report::log_report;
 use raftwerk::raft::{ReplicaId, RoleKind};
-use raftwerk::reports::PlaybackMsg;
-use raftwerk::reports::logs::{ImportedLogs, leadership_timeline, narration, plain, report, scene, state_table};
 use raftwerk::sim::{Stream, scale};
 use raftwerk::trace::Verdict;
 use regex::{Captures, Regex};
@@ -28,7 +29,7 @@ fn etcd_json_has_the_known_elections() {
         "7 | n3 | 23:01:51.387 | 10 ms to 21 ms | n1 shut down and transferred leadership",
     ];
     assert_eq!(table(&import), expected);
-    let rows = &report(&import)[0].elections;
+    let rows = &log_report(&import)[0].elections;
     let detected: Vec<_> = rows.iter().filter_map(|row| row.since_detection_ms).collect();
     assert_eq!(detected, [15.0, 7.0, 12.0, 11_321.0, 15.0]);
     assert_eq!(rows[0].at.file, "n2.log");
@@ -68,7 +69,7 @@ fn the_table_agrees_with_the_leaders_that_etcd_reported() {
     for name in &CLUSTERS[3..] {
         let truth = std::fs::read_to_string(path(name).join("truth.txt")).expect(name);
         let reported: Vec<_> = truth.lines().filter_map(|line| Some(line.split_once("status: ")?.1)).collect();
-        let rows = report(&import(&cluster(name))).remove(0).elections;
+        let rows = log_report(&import(&cluster(name))).remove(0).elections;
         let found: Vec<_> = rows.iter().map(|row| format!("{} leads term {}", row.cells[1], row.cells[0])).collect();
         assert_eq!(found, reported, "{name}");
         assert!(rows.iter().map(|row| row.cause).eq(["startup", "unreachable", "shutdown_transfer"]), "{name}");
@@ -217,7 +218,7 @@ fn damaged_logs_of_correct_clusters_have_no_findings() {
         for (name, files) in CLUSTERS.map(|name| (name, cluster(name))).into_iter().chain([("course", course(seed))]) {
             let Ok(import) = try_import(&damage(&files, &clock, seed), "") else { continue };
             let is_clean = import.sections.iter().all(|section| faults(section).is_empty());
-            assert!(is_clean, "{name}, seed {seed}: {:?}", report(&import)[0].faults);
+            assert!(is_clean, "{name}, seed {seed}: {:?}", log_report(&import)[0].faults);
             checked += 1;
         }
     }

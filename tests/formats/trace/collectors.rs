@@ -3,7 +3,7 @@
 use crate::seeds::sample;
 use crate::trace::files::{case, cluster, fault_lines, import, text, try_import};
 use crate::trace::hashicorp;
-use raftwerk::reports::logs::{report, summary};
+use raftwerk::internal::report::{log_report as report, log_summary as summary};
 use raftwerk::trace::Import;
 use regex::Regex;
 use serde_json::{Value, json};
@@ -103,7 +103,7 @@ fn outcome(import: &Import) -> Vec<String> {
     let sections = report(import);
     let rows = sections.iter().flat_map(|section| {
         let leader = |name: &String| section.nodes.iter().position(|node| node == name);
-        let row = move |row: &raftwerk::reports::ElectionRow| {
+        let row = move |row: &raftwerk::internal::report::ElectionRow| {
             format!(
                 "{:?} {} {:?} of {}",
                 row.term,

@@ -3,9 +3,9 @@
 use crate::seeds::seeds;
 use crate::trace::files::try_import;
 use crate::trace::recording::{Ids, Recording, number};
+use raftwerk::internal::report::SectionReport;
+use raftwerk::internal::report::log_report as report;
 use raftwerk::raft::ReplicaId;
-use raftwerk::reports::SectionReport;
-use raftwerk::reports::logs::report;
 use raftwerk::sim::{Stream, scale};
 use regex::Regex;
 

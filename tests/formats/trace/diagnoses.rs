@@ -1,7 +1,7 @@
 //! The hints and the responsible code for the usual bugs of the lab.
 
 use crate::trace::script::{Fate, OK, REJECTED, Script};
-use raftwerk::reports::{Finding, SectionReport};
+use raftwerk::internal::report::{Finding, SectionReport};
 
 fn hints(report: &SectionReport) -> Vec<(&str, &str)> {
     assert_eq!(report.faults, []);

@@ -1,7 +1,7 @@
 //! From bytes to lines: gzip, byte order marks, line ends and invalid text.
 
 use crate::trace::files::{fault_lines, leaders, path, text, try_import};
-use raftwerk::reports::logs::report;
+use raftwerk::internal::report::log_report as report;
 use raftwerk::trace::{Import, Importer, ReadError};
 use std::io::{self, Read, Write};
 

@@ -4,8 +4,8 @@ use crate::seeds::seeds;
 use crate::trace::files::{path, text};
 use crate::trace::recording::{Ids, Recording, join, number};
 use crate::trace::script::{Fate, OK, REJECTED, Script};
-use raftwerk::reports::SectionReport;
-use raftwerk::reports::logs::report;
+use raftwerk::internal::report::SectionReport;
+use raftwerk::internal::report::log_report as report;
 use serde_json::Value;
 
 fn file(name: &str) -> String {

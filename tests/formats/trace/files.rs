@@ -1,6 +1,6 @@
 //! Loads and imports the logs in `data`.
 
-use raftwerk::reports::logs::report;
+use raftwerk::internal::report::log_report as report;
 use raftwerk::trace::{Fault, Import, Importer, ReadError, Replay, Section, Verdict};
 use std::fs;
 use std::path::{Path, PathBuf};

@@ -1,8 +1,8 @@
 //! Logs of real Vault and Nomad clusters, written by `real-hashicorp.mjs`.
 
 use crate::trace::files::{cluster, import, path};
-use raftwerk::reports::ElectionRow;
-use raftwerk::reports::logs::{report, summary};
+use raftwerk::internal::report::ElectionRow;
+use raftwerk::internal::report::{log_report as report, log_summary as summary};
 use serde::Deserialize;
 
 pub const CLUSTERS: [&str; 4] = ["nomad-text", "nomad-json", "vault-text", "vault-json"];

@@ -2,8 +2,8 @@
 
 use crate::trace::files::{case, cluster, fault_lines, import, leaders, table, text, titles};
 use crate::trace::servers::log;
-use raftwerk::reports::logs::report;
-use raftwerk::text::stable_section_title;
+use raftwerk::internal::report::log_report as report;
+use raftwerk::internal::text::stable_section_title;
 
 const NONE: [u32; 0] = [];
 

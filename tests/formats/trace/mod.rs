@@ -24,8 +24,8 @@ mod student;
 mod test_output;
 
 use crate::seeds::{is_quick, seeds};
+use raftwerk::internal::page::logs::{narration, plain, scene};
 use raftwerk::raft::ReplicaId;
-use raftwerk::reports::logs::{narration, plain, scene};
 use raftwerk::sim::{Stream, scale};
 use raftwerk::trace::{Fault, FaultKind};
 use serde_json::Value;

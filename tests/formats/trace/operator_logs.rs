@@ -1,7 +1,7 @@
 //! Operators' logs in which no leader logs its own election.
 
 use crate::trace::files::{import, table, text};
-use raftwerk::reports::logs::report;
+use raftwerk::internal::report::log_report as report;
 
 /// Lines of the form `seconds statement`, in hclog's text layout.
 fn hclog(module: &str, lines: &[&str]) -> String {

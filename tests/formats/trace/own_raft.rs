@@ -1,8 +1,9 @@
 //! Traces of course solutions, recorded and printed, and the mistakes that people make in their print statements.
 
 use crate::trace::files::{import, path, replay_of, text};
-use raftwerk::reports::SectionReport;
-use raftwerk::reports::logs::{report, scene, state_table};
+use raftwerk::internal::page::logs::{scene, state_table};
+use raftwerk::internal::report::SectionReport;
+use raftwerk::internal::report::log_report as report;
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
 

@@ -1,7 +1,7 @@
 //! The logs of several servers that were pasted one after another give a warning, unless each names its server.
 
 use crate::trace::files::{import, text};
-use raftwerk::reports::logs::summary;
+use raftwerk::internal::report::log_summary as summary;
 
 const TIMEOUT: &str = "[WARN]  storage.raft: heartbeat timeout reached, starting election: last-leader=192.0.2.3:8201";
 const REJECTION: &str = "[WARN]  storage.raft: rejecting vote request since we have a leader: from=192.0.2.2:8201";

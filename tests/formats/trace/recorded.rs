@@ -3,9 +3,10 @@
 use crate::seeds::{is_quick, seeds};
 use crate::trace::files::text;
 use crate::trace::recording::{Recording, join};
+use raftwerk::internal::page::logs::ImportedLogs;
+use raftwerk::internal::report::log_report as report;
+use raftwerk::internal::report::{ElectionRow, SectionReport};
 use raftwerk::raft::{Impact, Variant};
-use raftwerk::reports::logs::{ImportedLogs, report};
-use raftwerk::reports::{ElectionRow, SectionReport};
 use std::collections::{BTreeMap, BTreeSet};
 
 const STEPS: u32 = 1_500;

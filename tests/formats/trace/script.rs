@@ -1,8 +1,8 @@
 //! Writes short recordings of three nodes, call by call.
 
 use crate::trace::files::text;
-use raftwerk::reports::SectionReport;
-use raftwerk::reports::logs::report;
+use raftwerk::internal::report::SectionReport;
+use raftwerk::internal::report::log_report as report;
 
 /// A request: its type, its id, the caller and the callee, and its term.
 #[derive(Clone, Copy)]

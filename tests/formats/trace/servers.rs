@@ -1,7 +1,8 @@
 //! Each hashicorp/raft server is one node, whatever addresses it has, and has the same name everywhere.
 
 use crate::trace::files::{case, cluster, fault_lines, import, leaders, replay_of, text};
-use raftwerk::reports::logs::{narration, plain, report, sequence, state_table};
+use raftwerk::internal::page::logs::{narration, plain, sequence, state_table};
+use raftwerk::internal::report::log_report as report;
 
 /// Expands lines of the form `prefix minute statement argument...`. Address 1 is `10.0.0.1:8300`, and ID 1 is `s1`.
 pub fn log(lines: &[&str]) -> String {

@@ -2,7 +2,7 @@
 
 use crate::trace::files::{text, titles, try_import};
 use crate::trace::script::{OK, Script};
-use raftwerk::reports::logs::{report, summary};
+use raftwerk::internal::report::{log_report as report, log_summary as summary};
 use serde_json::json;
 
 const PANIC: &str = "panic: runtime error: index out of range [3] with length 2

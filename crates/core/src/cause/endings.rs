@@ -72,7 +72,7 @@ impl Endings {
             let restart = journal.first_fact(&|fact| {
                 fact.node == stop.node && fact.step > stop.step && matches!(fact.change, Change::Started)
             });
-            let action = Command::Crash { replica: stop.node, keep_unflushed: false }.into();
+            let action = Command::Crash { replica: stop.node, keep_unflushed: false };
             let part =
                 restart.map(|restart| Part { action, step: stop.step, end_step: restart.step, replaced_step: None });
             faults.extend(part.map(|part| Factor { kind: FactorKind::Crash, parts: vec![part] }));
@@ -131,7 +131,7 @@ impl Endings {
                         .filter(|factor_and_part| !active_parts.contains(factor_and_part))
                         .collect();
                     active_parts.extend(new_parts);
-                } else if kind.is_collective() && action != Command::Heal.into() {
+                } else if kind.is_collective() && action != Command::Heal {
                     // Such a fault is undone one network link or node at a time.
                     add_repair(&mut added_links, kind, part);
                 } else if !all_links().any(|chain_link| chain_link.step == step && describes_action(chain_link)) {

@@ -61,7 +61,7 @@ impl<'a> Builder<'a> {
                 .sim_after_fact(fact)
                 .status(fact.node)
                 .is_none_or(|status| status.epoch != entry.term || status.leader.is_some_and(|id| id != fact.node))
-            || self.action_at(fact.step) == Some(Command::NumberEntries.into())
+            || self.action_at(fact.step) == Some(Command::NumberEntries)
         {
             return None;
         }

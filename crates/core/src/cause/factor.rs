@@ -59,8 +59,8 @@ impl FactorKind {
     /// Whether an action changes the timing so little that it could at most decide a close race: a clock that is off by
     /// less than 10%, or a sync that takes less than 2% of a [high latency](high_latency_us). Clocks always matter with
     /// leases, which depend on their precision.
-    pub(super) fn is_negligible(self, run: &Run, action: Command) -> bool {
-        match (self, action) {
+    pub(super) fn is_negligible(self, run: &Run, command: Command) -> bool {
+        match (self, command) {
             (_, Command::SetClock { rate_ppm, .. }) => rate_ppm.abs_diff(PPM) < PPM / 10 && !run.protocol.has_leases(),
             (Self::SyncTime, Command::SetDurations { durations, .. }) => durations.sync_us < high_latency_us(run) / 50,
             _ => false,
@@ -189,9 +189,9 @@ pub(super) struct Clue {
 }
 
 /// The node of an action, unless it concerns the whole cluster.
-pub(super) const fn node_of(action: Command) -> Option<ReplicaId> {
+pub(super) const fn node_of(command: Command) -> Option<ReplicaId> {
     use Command::{AddClient, Heal, NumberEntries, Partition, SetLink, SpaceTimers};
-    match action {
+    match command {
         Command::Reseed { .. }
         | Partition { .. }
         | Heal
@@ -199,7 +199,7 @@ pub(super) const fn node_of(action: Command) -> Option<ReplicaId> {
         | SpaceTimers { .. }
         | NumberEntries
         | AddClient { .. } => None,
-        _ => Some(action.place()),
+        _ => Some(command.place()),
     }
 }
 
@@ -210,11 +210,11 @@ pub(super) fn high_latency_us(run: &Run) -> u32 {
 }
 
 /// The kinds of the factors that an action introduces. Empty for a harmless action, such as a write.
-pub(super) fn factor_kinds(run: &Run, action: Command) -> Vec<FactorKind> {
+pub(super) fn factor_kinds(run: &Run, command: Command) -> Vec<FactorKind> {
     let applicable_kinds = |candidates: &[(FactorKind, bool)]| {
         candidates.iter().filter_map(|&(kind, applies)| applies.then_some(kind)).collect()
     };
-    vec![match action {
+    vec![match command {
         Command::SetDurations { durations, .. } => {
             let (has_sync_time, has_apply_time, has_snapshot_time) =
                 (durations.sync_us > 0, durations.apply_us > 0, durations.snapshot_us > 0);
@@ -246,7 +246,7 @@ pub(super) fn factor_kinds(run: &Run, action: Command) -> Vec<FactorKind> {
         Command::Drop { .. } => FactorKind::DroppedMessages,
         Command::Delay { .. } => FactorKind::DelayedMessage,
         Command::Cancel { .. } => FactorKind::CancelledTask,
-        _ if is_forced_timeout(action) => FactorKind::ForcedTimeout,
+        _ if is_forced_timeout(command) => FactorKind::ForcedTimeout,
         Command::RunNow { event: EventName::Timer { .. } }
         | Command::PushBack { event: EventName::Timer { .. }, .. }
         | Command::SetTimeout { .. }

@@ -15,6 +15,7 @@ use crate::raft::{
     ReplicaSet, RoleKind, StateMachineRequest, TimerKind, Traffic, Verdict,
 };
 use crate::session::Session;
+use crate::sim::command_of;
 use crate::sim::{
     Command, DiskNote, EventName, HandledInput, InputSource, Sim, TraceEventKind, client_number, disk_notes_of,
     inputs_of,
@@ -226,7 +227,7 @@ impl Recorder {
     /// Records the step that `sim` has just taken. The first call only establishes the initial state.
     fn record_step(&mut self, session: &Session, sim: &Sim) {
         let (step, trace) = (sim.steps(), sim.last_step());
-        let is_action = trace.iter().any(|event| matches!(event.kind, TraceEventKind::Command(_)));
+        let is_action = command_of(trace).is_some();
         let is_first = self.nodes.is_empty();
         self.nodes.resize(sim.replicas().into(), NodeState::default());
         self.journal.times_us.push(sim.now_us());

@@ -38,7 +38,7 @@ fn is_ended_by(fault: Command, later_action: Command) -> bool {
     let is_same_node = fault.place() == later_action.place();
     // A failed task leaves its node down, like a crash.
     let fault = match fault {
-        Command::FailTask { replica, .. } => Crash { replica, keep_unflushed: false }.into(),
+        Command::FailTask { replica, .. } => Crash { replica, keep_unflushed: false },
         other => other,
     };
     match (fault, later_action) {
@@ -59,14 +59,14 @@ fn is_ended_by(fault: Command, later_action: Command) -> bool {
 }
 
 /// An action with its node or link blanked out, so that the same setting for different targets compares equal.
-fn without_target(mut action: Command) -> Command {
-    match &mut action {
+fn without_target(mut command: Command) -> Command {
+    match &mut command {
         Command::SetDurations { replica, .. } | Command::SetSyncInterval { replica, .. } => *replica = ReplicaId(0),
         Command::SetLink { link, .. } => *link = None,
         Command::SetCut { from, to, .. } => (*from, *to) = (ReplicaId(0), ReplicaId(0)),
         _ => {}
     }
-    action
+    command
 }
 
 /// Whether two actions give one setting the same value.
@@ -91,20 +91,20 @@ fn sets_same_value(kind: FactorKind, first_action: Command, second_action: Comma
 }
 
 /// The indexes of the actions whose values an action overwrites, the latest first.
-fn overwritten_indexes(earlier_actions: &[TimedAction], action: Command) -> Vec<usize> {
+fn overwritten_indexes(earlier_actions: &[TimedAction], command: Command) -> Vec<usize> {
     let mut indexes: Vec<usize> = Vec::new();
     // Only a setting for all links can overwrite several actions.
-    let is_for_all_links = matches!(action, Command::SetLink { link: None, .. });
+    let is_for_all_links = matches!(command, Command::SetLink { link: None, .. });
     for (index, earlier_action) in earlier_actions.iter().enumerate().rev() {
-        // The arguments are reversed on purpose: this earlier action set everything that `action` sets, so nothing
+        // The arguments are reversed on purpose: this earlier command set everything that `command` sets, so nothing
         // before it is left to overwrite.
-        if is_ended_by(action, earlier_action.action) {
+        if is_ended_by(command, earlier_action.action) {
             indexes.push(index);
             break;
         }
         // A setting for one link is overwritten, unless a later one had already replaced it.
         if is_for_all_links
-            && is_ended_by(earlier_action.action, action)
+            && is_ended_by(earlier_action.action, command)
             && !indexes
                 .iter()
                 .any(|&later_index| is_ended_by(earlier_action.action, earlier_actions[later_index].action))
@@ -168,7 +168,7 @@ fn timed_actions(session: &Session, refused_steps: &[u64]) -> Vec<TimedAction> {
             Command::SetSyncInterval { replica, interval_us: disk.sync_interval_us },
         ]
     });
-    let settings = disk_settings.chain([Command::SetLink { link: None, conditions: run.links }.into()]);
+    let settings = disk_settings.chain([Command::SetLink { link: None, conditions: run.links }]);
     let actions = series_of(session.actions()).flat_map(Series::chosen_actions).map(|placed| TimedAction {
         action: placed.command,
         step: placed.step + 1,

@@ -22,13 +22,13 @@ fn healthy_conditions(run: &Run, kind: FactorKind, conditions: LinkConditions) -
     LinkConditions { latency_min_us, latency_max_us, ..conditions }
 }
 
-/// The action to perform instead of `action` when its factor of this kind is omitted, or `None` to skip it. Skipping is
+/// The action to perform instead of `command` when its factor of this kind is omitted, or `None` to skip it. Skipping is
 /// not always enough: the action may have replaced an earlier fault of its kind, which must still end.
-pub(super) fn harmless_replacement(session: &Session, kind: FactorKind, mut action: Command) -> Option<Command> {
-    // An action's `place` is the node or client that it affects.
-    let (sim, target_id) = (session.sim(), action.place());
-    match (&mut action, kind) {
-        (_, FactorKind::DataLoss) => return Some(Command::Restart { replica: target_id, is_wiped: false }.into()),
+pub(super) fn harmless_replacement(session: &Session, kind: FactorKind, mut command: Command) -> Option<Command> {
+    // An command's `place` is the node or client that it affects.
+    let (sim, target_id) = (session.sim(), command.place());
+    match (&mut command, kind) {
+        (_, FactorKind::DataLoss) => return Some(Command::Restart { replica: target_id, is_wiped: false }),
         (Command::SetDurations { durations, .. }, FactorKind::SyncTime) => durations.sync_us = 0,
         (Command::SetDurations { durations, .. }, FactorKind::ApplyTime) => durations.apply_us = 0,
         (Command::SetDurations { durations, .. }, _) => durations.snapshot_us = 0,
@@ -37,7 +37,7 @@ pub(super) fn harmless_replacement(session: &Session, kind: FactorKind, mut acti
         }
         // Such an id belongs to a client, which has links but no disk or clock.
         _ if target_id.0 >= sim.replicas() && kind != FactorKind::BlockedLinks => return None,
-        // In the remaining cases, an earlier fault of the same kind is active, and the action now ends it.
+        // In the remaining cases, an earlier fault of the same kind is active, and the command now ends it.
         (Command::StallDisk { duration_us, .. }, _)
             if sim.stalled_until_us(target_id, session.playhead_us()).is_some() =>
         {
@@ -55,7 +55,7 @@ pub(super) fn harmless_replacement(session: &Session, kind: FactorKind, mut acti
         }
         _ => return None,
     }
-    Some(action)
+    Some(command)
 }
 
 /// Ends the loss or the latency that was set for all links, except where a link has another value by now.
@@ -89,26 +89,26 @@ fn end_on_all_links(session: &Session, kind: FactorKind, faulty_conditions: Link
     [(None, common_conditions)]
         .into_iter()
         .chain(exceptions)
-        .map(|(link, conditions)| Command::SetLink { link, conditions }.into())
+        .map(|(link, conditions)| Command::SetLink { link, conditions })
         .collect()
 }
 
 /// The actions that end a factor that an earlier action has introduced.
-pub(super) fn ending_actions(session: &Session, kind: FactorKind, mut action: Command) -> Vec<Command> {
-    let (sim, replica) = (session.sim(), action.place());
-    match &mut action {
+pub(super) fn ending_actions(session: &Session, kind: FactorKind, mut command: Command) -> Vec<Command> {
+    let (sim, replica) = (session.sim(), command.place());
+    match &mut command {
         Command::Crash { .. } | Command::Shutdown { .. } | Command::FailTask { .. } => {
-            return vec![Command::Restart { replica, is_wiped: false }.into()];
+            return vec![Command::Restart { replica, is_wiped: false }];
         }
-        Command::Pause { .. } => return vec![Command::Resume { replica }.into()],
+        Command::Pause { .. } => return vec![Command::Resume { replica }],
         Command::SetHeld { is_held, .. } => {
             *is_held = false;
-            return vec![action];
+            return vec![command];
         }
         Command::SetLink { link: None, conditions } => {
             return end_on_all_links(session, kind, *conditions);
         }
-        // One action can set both loss and latency. Start from the current values, in case the other of the two has
+        // One command can set both loss and latency. Start from the current values, in case the other of the two has
         // been ended already.
         Command::SetLink { link: Some((from, to)), conditions } => *conditions = sim.link(*from, *to),
         Command::SetDurations { durations, .. } if replica.0 < sim.replicas() => {
@@ -116,5 +116,5 @@ pub(super) fn ending_actions(session: &Session, kind: FactorKind, mut action: Co
         }
         _ => {}
     }
-    harmless_replacement(session, kind, action).into_iter().collect()
+    harmless_replacement(session, kind, command).into_iter().collect()
 }

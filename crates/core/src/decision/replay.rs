@@ -75,7 +75,7 @@ impl Replay {
         let before = session.sim().clone();
         let command = Placed::manual(before.steps(), session.playhead_us(), Command::RunNow { event });
         let action = Placed { tasks: before.tasks_into(), ..command };
-        Self::of(before, Event::Action(action.into()))
+        Self::of(before, Event::Action(action))
     }
 
     /// Replays the event with this number, counted from 1, or the part of it that has run.

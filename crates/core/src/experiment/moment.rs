@@ -112,7 +112,7 @@ fn continuation(
     let mut session = Session::from_run(run.clone())?;
     let mut actions = Vec::new();
     if setting.latency_ms.is_some() || setting.loss_percent.is_some() {
-        actions.push(Command::SetLink { link: None, conditions: trial_run.links }.into());
+        actions.push(Command::SetLink { link: None, conditions: trial_run.links });
     }
     for replica in session.sim().ids().filter(|_| setting.sync_ms.is_some()) {
         let mut durations = session.sim().disk_settings(replica).durations;
@@ -128,13 +128,10 @@ fn continuation(
     // Random streams are keyed by network link. No node has these ids, so this stream is independent of the run's.
     let mut random = Stream::of_link(trial_run.seed, ReplicaId(31), ReplicaId(30));
     for replica in nodes_with_new_timers.iter() {
-        actions.push(
-            Command::SetTimeout {
-                replica,
-                after_us: timeout_min_us + scale(random.draw(), timeout_max_us - timeout_min_us),
-            }
-            .into(),
-        );
+        actions.push(Command::SetTimeout {
+            replica,
+            after_us: timeout_min_us + scale(random.draw(), timeout_max_us - timeout_min_us),
+        });
     }
     for action in actions {
         // A leader or a node that is down has no timer to set.

@@ -85,7 +85,7 @@ impl TrialRunner {
     fn apply(&mut self, command: Command) {
         let placed_command = Placed::manual(self.sim.steps(), self.now_us, command);
         if self.sim.perform(placed_command).is_ok() {
-            self.run.commands.push(placed_command.into());
+            self.run.commands.push(placed_command);
         }
     }
 

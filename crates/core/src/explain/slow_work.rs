@@ -71,7 +71,7 @@ pub(crate) fn longest_delay(sim: &Sim, now_us: u64, id: ReplicaId, is_committing
         let is_expected = match kind {
             WorkKind::Apply => is_committing && sim.committed_log().end_offset() > 0,
             WorkKind::Snapshot => is_committing && sim.latest_snapshot(id).is_some(),
-            _ => true,
+            WorkKind::Sync => true,
         };
         (is_expected && is_running(sim, id) && configured_us >= slow_threshold_us(sim).max(1))
             .then_some((configured_us, slowness))

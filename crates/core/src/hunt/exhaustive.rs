@@ -133,7 +133,7 @@ impl ExhaustiveSearch {
         let mut sim = Session::from_run(self.run.clone()).expect("the record is good").sim().clone();
         let mut commands = Vec::new();
         for command in path.into_iter().rev() {
-            commands.extend(apply_transition(&mut sim, command).into_iter().flatten().map(Placed::from));
+            commands.extend(apply_transition(&mut sim, command).into_iter().flatten());
         }
         Run { commands, position: sim.steps(), ..self.run.clone() }
     }

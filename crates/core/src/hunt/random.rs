@@ -235,7 +235,7 @@ impl RandomRun {
         let replica = self.random_node();
         // A pending work event means that the node is in the middle of a sync, an apply or a snapshot.
         if self.sim.work_event(replica).is_some() {
-            return self.crash_for_restart(replica).into();
+            return self.crash_for_restart(replica);
         }
         let longest_stall_us = self.run.protocol.timing().shortest_timeout_ms.saturating_mul(1_000);
         Command::StallDisk { replica, duration_us: self.random_below(longest_stall_us) }
@@ -311,8 +311,8 @@ impl RandomRun {
     }
 
     /// Performs and records an action. Returns false if it is impossible in the current state.
-    fn try_perform(&mut self, action: Command) -> bool {
-        let placed_action = Placed::manual(self.sim.steps(), self.sim.now_us(), action.into());
+    fn try_perform(&mut self, command: Command) -> bool {
+        let placed_action = Placed::manual(self.sim.steps(), self.sim.now_us(), command);
         let was_performed = self.sim.perform(placed_action).is_ok();
         if was_performed {
             self.actions.push(placed_action);

@@ -49,7 +49,7 @@ pub(super) fn is_leader(sim: &Sim, node: ReplicaId) -> bool {
 pub fn recorded_wave_length(sim: &Sim, actions: &[Placed]) -> Option<usize> {
     let wave = wave(sim);
     let recorded = actions.get(..wave.len())?.chunk_by(is_directly_followed).next()?;
-    recorded.iter().map(|action| action.command).eq(wave.into_iter().map(Command::from)).then_some(recorded.len())
+    recorded.iter().map(|action| action.command).eq(wave).then_some(recorded.len())
 }
 
 /// The first move in a series of deliveries, and its number of actions.

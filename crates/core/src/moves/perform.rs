@@ -63,9 +63,9 @@ fn nearest_leader(sim: &Sim, node: ReplicaId) -> Option<ReplicaId> {
 }
 
 /// Performs an action, unless the cluster already is as the action would leave it.
-pub(super) fn perform(session: &mut Session, action: Command) -> Result<(), Hindrance> {
+pub(super) fn perform(session: &mut Session, command: Command) -> Result<(), Hindrance> {
     use CommandError::{IsDown, IsNotHeld, IsNotPaused, IsUp, NothingToHeal};
-    match (session.act_without_undo(action), action) {
+    match (session.act_without_undo(command), command) {
         (Ok(()) | Err(ActError::Command(NothingToHeal | IsNotPaused(_) | IsNotHeld)), _)
         | (Err(ActError::Command(IsUp(_))), Command::Restart { is_wiped: false, .. })
         | (Err(ActError::Command(IsDown(_))), Command::Crash { .. }) => Ok(()),
@@ -100,23 +100,23 @@ pub(super) fn drop_crossing_messages(session: &mut Session, original: &Move, wal
 }
 
 /// What one of a move's [chosen actions](chosen_actions) amounts to at the playhead.
-pub(super) fn adapt(session: &Session, kind: MoveKind, action: Command) -> Result<Vec<Command>, Hindrance> {
+pub(super) fn adapt(session: &Session, kind: MoveKind, command: Command) -> Result<Vec<Command>, Hindrance> {
     let (sim, now_us) = (session.sim(), session.playhead_us());
-    Ok(match (kind, action) {
+    Ok(match (kind, command) {
         (MoveKind::Round, _) => deliveries(sim, now_us, WAVES_MAX),
         (MoveKind::Waves(count), _) => deliveries(sim, now_us, count),
         (MoveKind::DropAll, _) => pending_events(sim).filter_map(drop_of).collect(),
         (MoveKind::Write { ends_linger }, Command::Append { replica, key, value, count }) => {
             let leader = nearest_leader(sim, replica).ok_or(Hindrance::NoLeader)?;
-            let write = Command::Append { replica: leader, key, value, count }.into();
+            let write = Command::Append { replica: leader, key, value, count };
             let linger = if ends_linger { end_of_linger(sim, now_us, write) } else { None };
             [write].into_iter().chain(linger).collect()
         }
-        _ if is_forced_timeout(action) => vec![Command::RunNow { event: election_timer(sim, action.place())? }],
+        _ if is_forced_timeout(command) => vec![Command::RunNow { event: election_timer(sim, command.place())? }],
         (_, Command::RunNow { event }) => vec![Command::RunNow { event: counterpart(sim, event)? }],
         (_, Command::Drop { from, to, number, is_copy }) => {
             Vec::from_iter(drop_of(counterpart(sim, (from, to, number, is_copy).into())?))
         }
-        _ => vec![action],
+        _ => vec![command],
     })
 }

@@ -67,13 +67,13 @@ fn running_leader_near(sim: &Sim, node: ReplicaId) -> Option<ReplicaId> {
     leader_near(sim, node).filter(|&leader| !sim.is_paused(leader))
 }
 
-const fn is_lasting_request(action: Command) -> bool {
-    matches!(action, Command::ChangeMembers { .. } | Command::Transfer { .. })
+const fn is_lasting_request(command: Command) -> bool {
+    matches!(command, Command::ChangeMembers { .. } | Command::Transfer { .. })
 }
 
 /// The refusal of the read that an action has just made.
-fn read_refusal(sim: &Sim, action: Command) -> Option<Failure> {
-    let Command::Ask { request: StateMachineRequest::Read { .. }, .. } = action else { return None };
+fn read_refusal(sim: &Sim, command: Command) -> Option<Failure> {
+    let Command::Ask { request: StateMachineRequest::Read { .. }, .. } = command else { return None };
     let read = sim.reads().last()?;
     let response = read.response.filter(|response| !matches!(response, ClientResponse::Done { .. }))?;
     Some(Failure::ReadRefused { node: read.node, response })
@@ -273,7 +273,7 @@ impl Rerun {
     }
 
     fn deliver_all(&mut self, session: &mut Session) {
-        let round = deliveries(session.sim(), session.playhead_us(), WAVES_MAX).into_iter().map(Command::from);
+        let round = deliveries(session.sim(), session.playhead_us(), WAVES_MAX).into_iter();
         // Only a full run rejects these deliveries, and the next move reports that.
         let _ = self.act_all(session, round.collect(), None);
     }
@@ -410,7 +410,7 @@ impl Rerun {
             && session.base().protocol.has_resignation()
             && is_leader(session.sim(), replica)
         {
-            action = Command::Resign { replica }.into();
+            action = Command::Resign { replica };
             self.awaits_timers = true;
             self.record(session, Some(original), original.step + 1, DeviationKind::Resigned(replica));
         }

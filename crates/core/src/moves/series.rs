@@ -22,18 +22,18 @@ pub struct Series<'a> {
     pub actions: &'a [Placed],
 }
 
-pub const fn is_forced_timeout(action: Command) -> bool {
-    matches!(action, Command::RunNow { event: EventName::Timer { timer, .. } }
+pub const fn is_forced_timeout(command: Command) -> bool {
+    matches!(command, Command::RunNow { event: EventName::Timer { timer, .. } }
         if matches!(timer.kind, TimerKind::Election | TimerKind::Fetch))
 }
 
 /// Whether an action starts something new. Delivering or dropping a message only does the network's work.
-pub const fn starts_something(action: Command) -> bool {
-    is_forced_timeout(action) || !matches!(action, Command::RunNow { .. } | Command::Drop { .. })
+pub const fn starts_something(command: Command) -> bool {
+    is_forced_timeout(command) || !matches!(command, Command::RunNow { .. } | Command::Drop { .. })
 }
 
-pub(super) const fn is_drop(action: Command) -> bool {
-    matches!(action, Command::Drop { .. })
+pub(super) const fn is_drop(command: Command) -> bool {
+    matches!(command, Command::Drop { .. })
 }
 
 /// Whether no event has run and no time has passed between two actions.

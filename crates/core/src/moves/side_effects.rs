@@ -30,7 +30,7 @@ pub fn drops_at_wall(sim: &Sim, at_us: u64, actions: &[Command]) -> Vec<Command>
     let Some(after) = cluster_after(sim, at_us, actions) else { return Vec::new() };
     sim.flights()
         .filter(|(key, flight)| after.is_blocked(key.from, key.to) && is_travelling(flight, at_us))
-        .map(|(key, _)| Command::Drop { from: key.from, to: key.to, number: key.number, is_copy: key.is_copy }.into())
+        .map(|(key, _)| Command::Drop { from: key.from, to: key.to, number: key.number, is_copy: key.is_copy })
         .collect()
 }
 
@@ -42,12 +42,12 @@ pub(super) fn is_linger_of(leader: ReplicaId, event: EventName) -> bool {
 pub fn end_of_linger(sim: &Sim, at_us: u64, write: Command) -> Option<Command> {
     let mut events = cluster_after(sim, at_us, &[write])?.pending().into_iter().map(|event| event.name);
     let event = events.find(|&event| is_linger_of(write.place(), event))?;
-    Some(Command::RunNow { event }.into())
+    Some(Command::RunNow { event })
 }
 
 /// Whether an action delivers a message from or to a node.
-pub(super) fn is_delivery_at(node: ReplicaId, action: Command) -> bool {
-    let Command::RunNow { event: EventName::Delivery { from, to, .. } } = action else { return false };
+pub(super) fn is_delivery_at(node: ReplicaId, command: Command) -> bool {
+    let Command::RunNow { event: EventName::Delivery { from, to, .. } } = command else { return false };
     from == node || to == node
 }
 
@@ -60,7 +60,7 @@ pub fn catch_up(session: &mut Session, leader: ReplicaId, node: ReplicaId) -> Re
         let peers = replica.peers().unwrap_or_default();
         let has_caught_up =
             peers.iter().any(|peer| peer.id == node && peer.matched >= Some(replica.log().end_offset()));
-        match wave(sim).into_iter().find(|&delivery| is_delivery_at(node, delivery.into())) {
+        match wave(sim).into_iter().find(|&delivery| is_delivery_at(node, delivery)) {
             Some(delivery) if !has_caught_up => session.act_without_undo(delivery)?,
             _ => break,
         }

@@ -67,11 +67,11 @@ pub(super) fn readdressed(action: Command, leader: ReplicaId) -> Option<Command>
         | Command::Upgrade { replica } => *replica = leader,
         _ => return None,
     }
-    Some(command.into())
+    Some(command)
 }
 
-fn added_voter(action: Command) -> Option<ReplicaId> {
-    match action {
+fn added_voter(command: Command) -> Option<ReplicaId> {
+    match command {
         Command::ChangeMembers { change: MemberChange::Add, nodes, .. } if nodes.len() == 1 => nodes.iter().next(),
         _ => None,
     }
@@ -83,11 +83,11 @@ fn start_of_catching_up(original: &Session, request: Placed, node: ReplicaId) ->
     let actions = &original.actions()[..original.actions().partition_point(|action| action.step <= request.step)];
     let mut same_press = actions.chunk_by(is_directly_followed).next_back()?.iter().rev().skip(1);
     let start = same_press.find(|action| !is_delivery_at(node, action.command))?;
-    (start.command == Command::Restart { replica: node, is_wiped: false }.into()).then_some(start.step + 1)
+    (start.command == Command::Restart { replica: node, is_wiped: false }).then_some(start.step + 1)
 }
 
-pub(super) const fn starts_election(action: Command) -> bool {
-    is_forced_timeout(action) || matches!(action, Command::Transfer { .. })
+pub(super) const fn starts_election(command: Command) -> bool {
+    is_forced_timeout(command) || matches!(command, Command::Transfer { .. })
 }
 
 /// The win of the node that an action has made a candidate, if that comes within one election.

@@ -45,7 +45,7 @@ impl PracticeRun {
         scenario::Run {
             seed: self.sim.settings().seed,
             protocol: self.sim.settings().protocol.clone(),
-            commands: self.commands.iter().copied().map(Into::into).collect(),
+            commands: self.commands.to_vec(),
             position: self.sim.steps(),
             ..BASE_RUN.clone()
         }

@@ -123,8 +123,8 @@ pub fn command_from_wire(command: &v1::Command) -> Result<Command, InputError> {
     v1::command_in("command", command)
 }
 
-pub fn command_to_wire(action: Command) -> v1::Command {
-    v1::command_out(action)
+pub fn command_to_wire(command: Command) -> v1::Command {
+    v1::command_out(command)
 }
 
 #[cfg(test)]

@@ -77,8 +77,8 @@ impl Session {
     ///
     /// # Errors
     /// [`ActError`] if the action is impossible. The session is then unchanged.
-    pub fn act(&mut self, action: Command) -> Result<(), ActError> {
-        validate_command("command", &action, self.sim().capacity())?;
+    pub fn act(&mut self, command: Command) -> Result<(), ActError> {
+        validate_command("command", &command, self.sim().capacity())?;
         let starts_branch = self.has_future();
         if starts_branch && self.other_branches.len() + 1 >= BRANCHES_MAX {
             return Err(ActError::TooManyBranches);
@@ -86,10 +86,10 @@ impl Session {
         let (step, at_us) = (self.position(), self.playhead_us);
         let branch = self.current_branch_state();
         let sim_before = Arc::new(self.sim().clone());
-        self.act_without_undo(action)?;
-        self.push_undo(Edit::Act(action), Rc::clone(&branch));
+        self.act_without_undo(command)?;
+        self.push_undo(Edit::Act(command), Rc::clone(&branch));
         if starts_branch {
-            self.start_branch(branch, step, at_us, Some(action));
+            self.start_branch(branch, step, at_us, Some(command));
         }
         self.before = Some(sim_before);
         Ok(())
@@ -101,7 +101,7 @@ impl Session {
         self.check_capacity("command")?;
         // The user may have stopped within a step, after this many of its executor tasks.
         let (step, tasks_done) = (self.position(), self.sim().tasks_into());
-        self.history.perform(Placed { tasks: tasks_done, ..Placed::manual(step, self.playhead_us, command.into()) })?;
+        self.history.perform(Placed { tasks: tasks_done, ..Placed::manual(step, self.playhead_us, command) })?;
         self.before = None;
         self.playhead_us = self.sim().now_us();
         self.forget_steps_after(step);
@@ -202,7 +202,7 @@ impl Session {
     pub fn act_all(&mut self, actions: &[Command]) -> Result<(), ActError> {
         let Some((&first_action, later_actions)) = actions.split_first() else { return Ok(()) };
         self.transaction(|session| {
-            session.act(first_action.into())?;
+            session.act(first_action)?;
             for &action in later_actions {
                 validate_command("command", &action, session.sim().capacity())?;
                 let sim_before = Arc::new(session.sim().clone());

@@ -49,7 +49,7 @@ impl Session {
     ) -> Option<(u64, HeartbeatObstacle)> {
         let past_actions = &self.actions()[..self.actions().partition_point(|action| action.step < position)];
         let new_actions = past_actions.iter().rev().take_while(|action| action.step + FAULT_AGE_STEPS_MAX > position);
-        let mut commands = new_actions.filter_map(|action| Some((action.step + 1, action.command)));
+        let mut commands = new_actions.map(|action| (action.step + 1, action.command));
         commands.find_map(|(fault_position, command)| {
             let obstacle = match (outcome, command) {
                 (SendOutcome::Cut, Command::Partition { groups }) if groups.are_apart(from, to) => {

@@ -7,7 +7,7 @@ use super::renumbering::Renumbering;
 use super::spec::ChallengeSpec;
 use crate::script::Script;
 use crate::steps::Step::{self, WaitMs};
-use raftwerk::lesson::challenge::Challenge;
+use raftwerk::internal::lesson::challenge::Challenge;
 
 pub const CASE_COUNT: usize = 6;
 

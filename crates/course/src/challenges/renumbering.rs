@@ -7,7 +7,7 @@ use super::spec::ChallengeSpec;
 use crate::nodes::id;
 use crate::script::initial_state;
 use crate::steps::Step;
-use raftwerk::lesson::challenge::Check;
+use raftwerk::internal::lesson::challenge::Check;
 use raftwerk::raft::ProtocolSettings;
 use raftwerk::scenario::{Run, Start};
 use raftwerk::session::Condition;

@@ -8,7 +8,7 @@ use crate::conditions::leads;
 use crate::plain::uncompressed_link;
 use crate::script::{RUN_START, Script, claim};
 use crate::steps::Step;
-use raftwerk::lesson::challenge::{Challenge, Check, Outcome, Tool};
+use raftwerk::internal::lesson::challenge::{Challenge, Check, Outcome, Tool};
 use raftwerk::scenario::Run;
 use raftwerk::session::Session;
 use raftwerk::sim::Plan;

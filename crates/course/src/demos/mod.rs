@@ -6,9 +6,9 @@ pub mod raft;
 
 use crate::plain::uncompressed_link;
 use crate::play::Play;
-use raftwerk::explain::protected_property;
+use raftwerk::internal::explain::protected_property;
+use raftwerk::internal::report::wording::language;
 use raftwerk::raft::{Impact, ProtocolSettings, Variant};
-use raftwerk::reports::wording::language;
 use raftwerk::scenario::Run;
 use raftwerk::session::Session;
 use std::collections::BTreeMap;

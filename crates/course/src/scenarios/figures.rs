@@ -6,8 +6,8 @@
 //! messages from node 1 to node 4.
 
 use crate::script::{Script, Timeouts, claim, initial_state};
-use raftwerk::lesson::walkthrough::Step;
-use raftwerk::reports::wording::who_can_win;
+use raftwerk::internal::lesson::walkthrough::Step;
+use raftwerk::internal::report::wording::who_can_win;
 
 fn with_node_names(script: &Script, names: &[&str]) -> Script {
     let mut run = script.session.base().clone();

@@ -4,8 +4,8 @@
 mod figures;
 
 use crate::files;
-use raftwerk::lesson::file::LessonEntry;
-use raftwerk::lesson::walkthrough::Walkthrough;
+use raftwerk::internal::lesson::file::LessonEntry;
+use raftwerk::internal::lesson::walkthrough::Walkthrough;
 use raftwerk::scenario::Run;
 
 /// The heading (`Lesson::topic`) under which the scenarios are listed.

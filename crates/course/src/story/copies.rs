@@ -16,10 +16,10 @@ use crate::steps::Step::{
     self, Crash, ForceTimeout, Heal, Partition, Restart, RestartWiped, RestoreBackup, SetClockRate, TakeBackup, WaitMs,
     Write,
 };
-use raftwerk::lesson::challenge::{Check, Tool};
-use raftwerk::lesson::story::Bidder::{Alice, Bob};
-use raftwerk::lesson::story::Flaw::{Disagreement, Erased, Stuck, Unavailable};
-use raftwerk::lesson::story::{Activity, Chapter, Vocabulary};
+use raftwerk::internal::lesson::challenge::{Check, Tool};
+use raftwerk::internal::lesson::story::Bidder::{Alice, Bob};
+use raftwerk::internal::lesson::story::Flaw::{Disagreement, Erased, Stuck, Unavailable};
+use raftwerk::internal::lesson::story::{Activity, Chapter, Vocabulary};
 use raftwerk::session::Condition;
 
 const TOOLS: &[Tool] = &[Tool::Write, Tool::Crash, Tool::Partition];

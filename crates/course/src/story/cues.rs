@@ -6,9 +6,9 @@
 use crate::beats::Marks;
 use crate::movements::{Movement, claim_message};
 use crate::nodes::id;
-use raftwerk::decision::{Decision, Outcome};
-use raftwerk::lesson::beat::{Beat, Fact};
-use raftwerk::lesson::story::{Bidder, Flaw, is_saved, values_in_log};
+use raftwerk::internal::decision::{Decision, Outcome};
+use raftwerk::internal::lesson::beat::{Beat, Fact};
+use raftwerk::internal::lesson::story::{Bidder, Flaw, is_saved, values_in_log};
 use raftwerk::raft::checks::RuleName;
 use raftwerk::raft::{RoleKind, Traffic};
 use raftwerk::session::Session;

@@ -10,8 +10,8 @@ use crate::challenges::spec::{ChallengeSpec, defaults_for};
 use crate::plain::uncompressed_link;
 use crate::script::Script;
 use crate::steps::{Step, link_with_latency};
-use raftwerk::lesson::challenge::{Challenge, Check};
-use raftwerk::lesson::story::{Activity, Chapter, Clip, Flaw, Vocabulary};
+use raftwerk::internal::lesson::challenge::{Challenge, Check};
+use raftwerk::internal::lesson::story::{Activity, Chapter, Clip, Flaw, Vocabulary};
 use raftwerk::raft::ProtocolSettings;
 use raftwerk::raft::classic::{ClassicSettings, Quorum, Rule, Variant};
 use raftwerk::scenario::Run;
@@ -38,7 +38,7 @@ impl ProtocolDesign {
     pub fn naive(node_count: u8, vocabulary: Vocabulary) -> Self {
         let invented_rules = [Rule::OneVote, Rule::CompareLogs, Rule::CheckPrev, Rule::CountOwnTerm];
         let mut run = raft_with_timeouts(node_count, |raft| {
-            invented_rules.into_iter().for_each(|rule| raft.options.set(rule, true))
+            invented_rules.into_iter().for_each(|rule| raft.options.set(rule, true));
         });
         run.links = link_with_latency(LATENCY_MS, LATENCY_MS);
         Self { run, vocabulary }.with_timeout_ms(NEVER_MS)

@@ -19,14 +19,14 @@ use crate::challenges::cases::concat_steps;
 use crate::challenges::spec::{ChallengeSpec, leader, not};
 use crate::movements::{Field, Message, every, one};
 use crate::steps::Step::{self, Crash, DropMessage, Duplicate, ForceTimeout, Heal, Restart, WaitMs, Write};
-use raftwerk::decision::Outcome::{
+use raftwerk::internal::decision::Outcome::{
     Append, Backtrack, Commit, GrantVote, LearnCommit, RefuseCommit, RejectRequest, RejectVote,
 };
-use raftwerk::lesson::beat::Fact;
-use raftwerk::lesson::challenge::{Check, Tool};
-use raftwerk::lesson::story::Bidder::{Alice, Bob};
-use raftwerk::lesson::story::Flaw::{Disagreement, Erased, Stuck};
-use raftwerk::lesson::story::{Chapter, Vocabulary};
+use raftwerk::internal::lesson::beat::Fact;
+use raftwerk::internal::lesson::challenge::{Check, Tool};
+use raftwerk::internal::lesson::story::Bidder::{Alice, Bob};
+use raftwerk::internal::lesson::story::Flaw::{Disagreement, Erased, Stuck};
+use raftwerk::internal::lesson::story::{Chapter, Vocabulary};
 use raftwerk::raft::checks::RuleName;
 use raftwerk::raft::classic::{Rule, Variant};
 use raftwerk::session::Condition;

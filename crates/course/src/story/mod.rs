@@ -12,7 +12,7 @@ mod logs;
 mod raft;
 mod tour;
 
-use raftwerk::lesson::story::Chapter;
+use raftwerk::internal::lesson::story::Chapter;
 
 /// The path and content of a JSON file with one chapter per line, each with the index of its part.
 fn json_file(name: &str, parts: impl IntoIterator<Item = Vec<Chapter>>) -> (String, String) {

@@ -18,10 +18,10 @@ use super::logs::{
 use crate::challenges::spec::ChallengeSpec;
 use crate::movements::{Message, every, one};
 use crate::steps::Step::{Crash, Heal, WaitMs, Write};
-use raftwerk::decision::Outcome::{RejectRequest, RejectVote};
-use raftwerk::lesson::challenge::{Check, Tool};
-use raftwerk::lesson::story::Bidder::{Alice, Bob};
-use raftwerk::lesson::story::{Activity, Chapter, Flaw, Vocabulary};
+use raftwerk::internal::decision::Outcome::{RejectRequest, RejectVote};
+use raftwerk::internal::lesson::challenge::{Check, Tool};
+use raftwerk::internal::lesson::story::Bidder::{Alice, Bob};
+use raftwerk::internal::lesson::story::{Activity, Chapter, Flaw, Vocabulary};
 use raftwerk::raft::checks::RuleName;
 use raftwerk::raft::classic::Rule;
 

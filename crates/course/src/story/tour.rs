@@ -16,9 +16,9 @@ use super::logs::with_logs;
 use crate::movements::{Field, Message, Movement, every, one};
 use crate::script::{Claim, Script, claim};
 use crate::steps::Step::{self, Crash, DropMessage, ForceTimeout, Heal, Partition, Restart, WaitMs, Write};
-use raftwerk::decision::Outcome::RejectVote;
-use raftwerk::lesson::story::Bidder::{Alice, Bob};
-use raftwerk::lesson::story::{Chapter, Vocabulary};
+use raftwerk::internal::decision::Outcome::RejectVote;
+use raftwerk::internal::lesson::story::Bidder::{Alice, Bob};
+use raftwerk::internal::lesson::story::{Chapter, Vocabulary};
 use raftwerk::raft::checks::RuleName;
 use raftwerk::raft::classic::Rule;
 

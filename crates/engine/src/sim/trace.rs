@@ -96,7 +96,7 @@ pub struct TraceEvent {
     pub kind: TraceEventKind,
 }
 
-/// The command that a trace begins with, if the step was the user's.
+/// The command in a trace, if the step was the user's.
 #[must_use]
 pub fn command_of(trace: &[TraceEvent]) -> Option<Command> {
     trace.iter().find_map(|event| if let TraceEventKind::Command(command) = event.kind { Some(command) } else { None })

@@ -12,7 +12,7 @@ use serde_json::{Value, json};
 use std::collections::BTreeMap;
 use std::path::Path;
 
-/// `raftwerk::lesson::Lesson::read_linked` reads the first three fields.
+/// `raftwerk::internal::lesson::Lesson::read_linked` reads the first three fields.
 #[derive(Serialize)]
 struct LessonFile {
     /// The lesson's name if it uses the [`Story`] format; `None` for an ordinary lesson.

@@ -3,9 +3,9 @@
 //!
 //! The page sends one [`Task`], and receives [`Report`]s. Both travel as JSON. Cancelling terminates the worker.
 
-use crate::app::common::view::wording::language;
 use crate::experiment::{Design, Trial};
 use crate::outcome::Shares;
+use crate::report::wording::language;
 use crate::scenario::Run;
 use crate::session::Condition;
 use crate::setup::Table;

@@ -4,7 +4,7 @@
 use super::browser;
 use crate::app::common::model::next_step::NextStep;
 use crate::app::common::model::route::{Route, Subject, query_prefix};
-use crate::app::common::view::wording::selected_language;
+use crate::report::wording::selected_language;
 use gloo_utils::window;
 
 pub fn current() -> Route {

@@ -3,8 +3,8 @@
 use super::button::Button;
 use super::form::use_form;
 use crate::app::common::model::fields::{format_number, read};
-use crate::app::common::view::wording::language;
 use crate::label;
+use crate::report::wording::language;
 use yew::prelude::*;
 
 /// The current text of the input element that fired an event.

@@ -2,9 +2,9 @@
 //! the two entries being compared. In Raft the leader asks, with `prevLogIndex`; in KRaft the follower asks, with its
 //! fetch offset.
 
-use super::rpc::checked_offset;
 use crate::explain::{entry_on, is_same_entry};
 use crate::raft::{Replica, ReplicaId, Value};
+use crate::report::rpc::checked_offset;
 use crate::sim::{FlightName, NetworkMessage, Sim};
 
 /// A comparison of one position in two logs.

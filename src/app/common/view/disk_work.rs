@@ -1,9 +1,9 @@
 //! Labels for the work that takes a node time: syncing its disk, applying entries and writing a snapshot. The cluster
 //! view, the *Executor* panel and the sequence diagram share them.
 
-use crate::app::common::view::wording::language;
 use crate::label;
 use crate::raft::{TaskKind, Timer, TimerKind};
+use crate::report::wording::language;
 use crate::sim::{NodeWork, Work, WorkKind};
 
 /// The progress of a piece of work.
@@ -42,7 +42,7 @@ pub fn work_name(kind: WorkKind) -> String {
     match kind {
         WorkKind::Sync => label!("disks-work-sync"),
         WorkKind::Apply => label!("disks-work-apply"),
-        _ => label!("disks-work-snapshot"),
+        WorkKind::Snapshot => label!("disks-work-snapshot"),
     }
 }
 

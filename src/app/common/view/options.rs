@@ -1,10 +1,10 @@
 //! The options with which *Set up* repeats a run, and the names of all options that a run has changed.
 
-use super::wording::language;
 use crate::label;
 use crate::raft::classic::{Backtracking, Reads, Revision, WhenRefused};
 use crate::raft::kraft::{Bootstrap, VoterSource};
 use crate::raft::{ExecutorMode, Family, ProtocolSettings};
+use crate::report::wording::language;
 use crate::scenario::Run;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -1,10 +1,10 @@
 //! What the page takes from the [`Replay`] of an event, besides its decisions.
 
-use super::wording;
 use crate::decision::{Departure, Replay};
 use crate::label;
 use crate::raft::ReplicaId;
 use crate::raft::checks::Check;
+use crate::report::wording;
 use crate::session::Session;
 use crate::sim::{Sim, TraceEventKind};
 

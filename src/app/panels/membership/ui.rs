@@ -3,7 +3,6 @@
 
 use crate::app::common::ui::button::{Button, ButtonKind, ButtonSize};
 use crate::app::common::ui::form::use_form;
-use crate::app::common::view::wording;
 use crate::app::stage::cluster::model::actions::ClusterAction;
 use crate::app::stage::playback::model::player::PlaybackMsg;
 use crate::app::stage::run::model::effect::Effect;
@@ -14,6 +13,7 @@ use crate::app::stage::run::ui::{PanelContext, close_panel_button};
 use crate::app::stage::toolbar::ui::action::action_button;
 use crate::label;
 use crate::raft::{Family, MemberChange, ReplicaId, ReplicaSet};
+use crate::report::wording;
 use crate::session::Condition;
 use yew::prelude::*;
 

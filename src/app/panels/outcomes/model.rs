@@ -4,9 +4,9 @@
 
 use crate::app::common::model::environment::PageEnvironment;
 use crate::app::common::model::worker::{Job, Task};
-use crate::app::common::view::wording::{self, language};
 use crate::app::stage::run::model::effect::Effect;
 use crate::outcome::{Example, Outcome, Shares};
+use crate::report::wording::{self, language};
 use crate::session::{Demonstration, Session};
 use crate::text::{Failure, Notice};
 use crate::tr;

@@ -4,10 +4,10 @@
 use crate::app::common::ui::button::{Button, ButtonSize};
 use crate::app::common::ui::controls::click_handler;
 use crate::app::panels::outcomes::model::ShowMe;
-use crate::app::panels::outcomes::view::Forecast;
 use crate::app::panels::outcomes::view::cards::{Card, Cards};
 use crate::app::stage::run::model::context::RunContext;
 use crate::label;
+use crate::report::outcomes::forecasts::Forecast;
 use yew::prelude::*;
 
 fn show_me_button(subject: &str, msg: Option<ShowMe>, send: &Callback<ShowMe>) -> Html {

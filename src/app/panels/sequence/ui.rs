@@ -8,7 +8,6 @@ use crate::app::common::ui::button::{Button, ButtonKind, ButtonSize};
 use crate::app::common::ui::controls::{click_handler, scroll_into_view};
 use crate::app::common::ui::number_field::input_value;
 use crate::app::common::view::message_filter::Spacing;
-use crate::app::common::view::wording;
 use crate::app::panels::sequence::view::activity::Activity;
 use crate::app::panels::sequence::view::content::{End, Lifeline, Message, Phase, Sequence};
 use crate::app::panels::sequence::view::geometry::{Diagram, MARKER_RADIUS, Marker, Text};
@@ -25,6 +24,7 @@ use crate::app::stage::run::model::protocol_view::ProtocolMsg;
 use crate::app::stage::run::model::view_state::ViewMsg;
 use crate::label;
 use crate::raft::ReplicaId;
+use crate::report::wording;
 use std::rc::Rc;
 use yew::prelude::*;
 

@@ -3,4 +3,3 @@
 pub mod model;
 #[cfg(all(feature = "page", target_arch = "wasm32"))]
 pub mod ui;
-pub mod view;

@@ -3,13 +3,13 @@
 //! An explanation belongs to the moment at which the user asked, and stays while they visit its events. Suspected
 //! causes are tested by replaying the run without them, in slices, so that the page stays responsive.
 
-use crate::app::panels::why::view::remarks::cause_names;
-use crate::app::stage::narration::view::headline::headline;
-use crate::app::stage::narration::view::statement::Statement;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::view_state::Overlay;
 use crate::cause::{Inquiry, Investigation, Topic};
 use crate::label;
+use crate::report::narration::headline::headline;
+use crate::report::narration::statement::Statement;
+use crate::report::why::remarks::cause_names;
 use crate::session::Session;
 use std::rc::Rc;
 

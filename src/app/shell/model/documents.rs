@@ -19,7 +19,7 @@ use crate::app::stage::run::model::context::RunContext;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::view_state::Overlay;
 use crate::app::stage::saved_runs::model::current::Source;
-use crate::app::stage::saved_runs::model::input::{self, Document};
+use crate::document::input::{self, Document};
 use crate::lesson::Lesson;
 use crate::lesson::walkthrough::{Step, Walkthrough};
 use crate::scenario::link::LinkError;

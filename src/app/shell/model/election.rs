@@ -43,7 +43,7 @@ impl Page {
                 self.notice.take_if(|notice| matches!(notice, Notice::OtherFuture(_)));
             }
             ElectionInput::GoTo(position) => {
-                self.control().update_playback(PlaybackMsg::GoToStep(position), environment)
+                self.control().update_playback(PlaybackMsg::GoToStep(position), environment);
             }
             ElectionInput::Undo => self.edit_election(undo, environment),
             ElectionInput::Nothing => {}

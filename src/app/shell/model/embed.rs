@@ -3,11 +3,11 @@
 
 use super::page::Page;
 use crate::app::common::model::environment::PageEnvironment;
-use crate::app::common::view::wording;
 use crate::app::stage::playback::model::player::PlaybackMsg;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::saved_runs::model::current::Source;
-use crate::app::stage::saved_runs::model::input::decode_link;
+use crate::document::input::decode_link;
+use crate::report::wording;
 use crate::scenario::link::LinkError;
 use crate::scenario::{Code, InputError, Run, command_from_wire, read_json};
 use crate::session::{ActError, Opening};

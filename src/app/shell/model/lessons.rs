@@ -39,7 +39,7 @@ pub fn start(page: &mut Page, lesson: &Lesson, mut lesson_start: LessonStart, en
     page.prepare_for_lesson();
     let stored_progress = LessonProgress::load(&lesson.name, lesson_start.variant, environment).unwrap_or_default();
     let resumed_progress =
-        Some(&stored_progress).filter(|progress| should_resume(progress, &lesson, lesson_start, &page.runs.route));
+        Some(&stored_progress).filter(|progress| should_resume(progress, lesson, lesson_start, &page.runs.route));
     lesson_start.chapter = resumed_progress.map_or(lesson_start.chapter, |progress| progress.chapter);
     page.control().begin_lesson(lesson, lesson_start);
     // A notice at this point would say that the lesson could not be opened.

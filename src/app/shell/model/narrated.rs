@@ -4,7 +4,6 @@
 use super::page::Page;
 use super::source::choice::source_in;
 use super::source::interface::Side;
-use crate::app::common::view::wording::language;
 use crate::app::stage::cluster::view::arrows::MessageDetails;
 use crate::app::stage::cluster::view::arrows::labels::Attention;
 use crate::app::stage::cluster::view::field_texts::field_text;
@@ -14,6 +13,7 @@ use crate::app::stage::run::model::context::RunContext;
 use crate::app::stage::run::model::lesson_player::NarrationKey;
 use crate::app::stage::run::model::rhythm::run_at_beat;
 use crate::lesson::beat::Beat;
+use crate::report::wording::language;
 use crate::sim::FlightName;
 use std::rc::Rc;
 

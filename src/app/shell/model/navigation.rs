@@ -60,7 +60,7 @@ impl Page {
         match msg {
             NavigationMsg::Show(Some(screen)) => self.show_screen(screen, environment),
             NavigationMsg::Show(None) if self.view_state.run_panel() == Overlay::STATE_EDITOR => {
-                self.view_state.close()
+                self.view_state.close();
             }
             NavigationMsg::Show(None) => self.view_state.uncover(),
             // *Lessons* returns to the lesson that the user left unfinished. Otherwise, or on a second click, it shows

@@ -13,8 +13,8 @@ use crate::app::places::check_logs::model::state::{CheckLogsMsg, ImportedLogs};
 use crate::app::places::check_logs::model::update::fatal_error_message;
 use crate::app::stage::playback::model::player::PlaybackState;
 use crate::app::stage::saved_runs::model::current::{self, RunsMsg, Source};
-use crate::app::stage::saved_runs::model::input;
 use crate::app::stage::saved_runs::model::store::migrate_tab;
+use crate::document::input;
 use crate::label;
 use crate::scenario::Run;
 use crate::session::Session;
@@ -145,7 +145,7 @@ impl Page {
             (CheckLogsMsg::OpenUndecodable(text), _) => self.open_undecodable(&text, environment),
             (CheckLogsMsg::Cancel, _) => self.cancel_import(environment),
             (CheckLogsMsg::Failed, _) => {
-                self.notice = Some(Notice::Failed(Failure::Import(label!("trace-error-worker"))))
+                self.notice = Some(Notice::Failed(Failure::Import(label!("trace-error-worker"))));
             }
             (CheckLogsMsg::Imported(import_result), _) => self.open_logs(*import_result, None, environment),
             (_, None) => {}

@@ -7,7 +7,6 @@ use crate::app::common::model::environment::PageEnvironment;
 use crate::app::common::model::preferences;
 use crate::app::common::model::preferences::Preferences;
 use crate::app::common::model::route::Route;
-use crate::app::common::view::wording::language;
 use crate::app::panels::documents::model::state::Documents;
 use crate::app::panels::executor::model::ModeComparison;
 use crate::app::panels::outcomes::model::OutcomeSampling;
@@ -34,6 +33,7 @@ use crate::app::stage::saved_runs::model::current::Runs;
 use crate::app::stage::steps::view::moves::NamedMoves;
 use crate::app::stage::steps::view::shown::ShownSteps;
 use crate::app::stage::viewpoint::model::NodeViews;
+use crate::report::wording::language;
 use crate::session::Session;
 use crate::text::Notice;
 

@@ -9,10 +9,10 @@ use super::source::interface::{Side, Source};
 use crate::app::panels::protocol_view::model::url::restore_selection;
 use crate::app::stage::cluster::view::scene::Scene;
 use crate::app::stage::narration::model::hint::{Hint, hint};
-use crate::app::stage::narration::view::headline::headline;
 use crate::app::stage::run::model::comparison::ComparedRun;
 use crate::app::stage::run::model::protocol_view::Pane;
 use crate::app::stage::run::model::view_state::Overlay;
+use crate::report::narration::headline::headline;
 
 impl Page {
     /// Rebuilds the text of the scene after a change of language.

@@ -5,11 +5,11 @@ use crate::app::common::model::preferences::{Preference, Preferences};
 use crate::app::common::ui::browser;
 use crate::app::common::ui::button::{Button, ButtonKind};
 use crate::app::common::ui::controls::close_button;
-use crate::app::common::view::wording::PRODUCT;
 use crate::app::panels::share::ui::link::PageLink;
 use crate::app::shell::model::places::Place;
 use crate::app::shell::ui::settings::settings;
 use crate::label;
+use crate::report::wording::PRODUCT;
 use yew::prelude::*;
 
 /// The places in the order of the header, each with the Fluent id of its name. A `Place` indexes this table.

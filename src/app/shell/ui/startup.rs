@@ -8,7 +8,7 @@ use crate::lesson::Lesson;
 /// Creates the model. `lesson_file` is the file of the lesson that the URL names, if it has been downloaded.
 pub fn begin(language_code: &str, lesson_file: Option<&str>) {
     browser::report_panics();
-    crate::app::common::view::wording::switch_language(language_code);
+    crate::report::wording::switch_language(language_code);
     root::create_app(lesson_file.and_then(Lesson::read_linked));
 }
 

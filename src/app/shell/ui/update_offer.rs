@@ -4,8 +4,8 @@
 use super::failed_downloads;
 use crate::app::common::ui::bridge::{Bridge, payload};
 use crate::app::common::ui::button::Button;
-use crate::app::common::view::wording::language;
 use crate::label;
+use crate::report::wording::language;
 use crate::text::Notice;
 use gloo_events::EventListener;
 use gloo_utils::document;

@@ -1,8 +1,8 @@
 //! The entry point of the web worker that runs long searches and experiments. `www/hunter.js` calls it.
 
 use crate::app::common::model::worker::Task;
-use crate::app::common::view::wording::switch_language;
 use crate::app::shell::model::worker::work::run_task;
+use crate::report::wording::switch_language;
 use js_sys::Function;
 use wasm_bindgen::prelude::*;
 

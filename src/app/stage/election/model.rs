@@ -7,7 +7,7 @@ use crate::app::stage::playback::model::player::PlaybackMsg;
 use crate::app::stage::run::model::branch_message::BranchMsg;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::view_state::ViewMsg;
-use crate::app::stage::saved_runs::model::input::single_run;
+use crate::document::input::single_run;
 use crate::raft::{Traffic, Verdict};
 use crate::scenario::Run;
 use crate::session::Session;

@@ -2,7 +2,6 @@
 //! timeout and delivery. It is meant for beginners, so it uses the simplified picture of the
 //! [story](crate::app::stage::story).
 
-use crate::app::common::view::wording::{self, language};
 use crate::app::stage::cluster::view::messages::Flight;
 use crate::app::stage::cluster::view::scene::{Scene, scene};
 use crate::app::stage::story::view::scene::SceneSimplifier;
@@ -10,6 +9,7 @@ use crate::explain::{Change, change};
 use crate::lesson::story::Vocabulary;
 use crate::outcome::candidate_status::{CandidateStatus, candidate_status};
 use crate::raft::{Ballot, ReplicaId, ReplicaSet, RoleKind, Traffic};
+use crate::report::wording::{self, language};
 use crate::session::Session;
 use crate::sim::{Sim, TraceEventKind, notes_of};
 use crate::text::Sentence;

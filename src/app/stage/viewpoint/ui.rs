@@ -2,11 +2,11 @@
 
 use crate::app::common::ui::button::{Button, ButtonKind};
 use crate::app::common::ui::controls::{click_handler, segmented_control};
-use crate::app::common::view::wording::{self, language};
 use crate::app::stage::run::model::context::RunContext;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::view_state::Viewpoint;
 use crate::label;
+use crate::report::wording::{self, language};
 use yew::prelude::*;
 
 /// The switch between the named node's view and the whole cluster. It emits true for the cluster.

@@ -4,7 +4,7 @@
 use super::event::{Event, LastEntry, Received, number};
 use crate::audit::facts::{Nodes, log};
 use crate::audit::report::{Exemption, Report};
-use raftwerk::decision::Outcome;
+use raftwerk::internal::decision::Outcome;
 use raftwerk::raft::classic::MessageKind;
 use raftwerk::raft::{AnyKind, Family, Traffic, Verdict};
 use raftwerk::session::Session;

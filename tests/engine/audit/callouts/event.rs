@@ -2,8 +2,8 @@
 
 use crate::audit::facts::{Nodes, log, needed, nodes, voter_sets};
 use crate::audit::replicas::Replicas;
+use raftwerk::internal::page::Callout;
 use raftwerk::raft::{AnyKind, Family, MessageSummary, ReplicaId, RoleKind, Status, Traffic, Verdict};
-use raftwerk::reports::Callout;
 use raftwerk::sim::{Sim, TraceEventKind};
 use std::collections::BTreeMap;
 

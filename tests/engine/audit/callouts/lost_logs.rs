@@ -5,7 +5,7 @@ use crate::audit::facts::{id, log, status};
 use crate::audit::report::Report;
 use crate::audit::staging::{Lecture, Pace};
 use crate::properties::random::Random;
-use raftwerk::decision::Outcome;
+use raftwerk::internal::decision::Outcome;
 use raftwerk::raft::{ProtocolSettings, Variant};
 use raftwerk::scenario::Run;
 use raftwerk::session::Session;

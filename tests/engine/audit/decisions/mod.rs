@@ -8,7 +8,7 @@ use super::facts::{Nodes, Template, id, log, named_nodes, nodes, numbers, status
 use super::replicas::Replicas;
 use super::report::{Exemption, Report};
 use kraft::KRAFT;
-use raftwerk::explain::{Explanation, Trigger};
+use raftwerk::internal::explain::{Explanation, Trigger};
 use raftwerk::raft::{Family, Payload, PeerView, Replica, RoleKind, Status, Timer, TimerKind, Verdict};
 use raftwerk::session::Session;
 use raftwerk::sim::{HandledInput, InputSource, Sim, TraceEvent, TraceEventKind};
@@ -528,7 +528,7 @@ pub fn sentence(session: &Session, event: &TraceEvent) -> Option<String> {
         sent: 0,
         is_open: false,
     };
-    Some(raftwerk::reports::wording::phrases(session).step(&explanation).plain(&[]).replace("epoch", "term"))
+    Some(raftwerk::internal::report::wording::phrases(session).step(&explanation).plain(&[]).replace("epoch", "term"))
 }
 
 const STOPPED: Exemption = Exemption { reason: "a sentence about a node that stops in the same event", percent_max: 1 };

@@ -4,8 +4,8 @@ use super::model::{Cluster, Outage, Statement};
 use super::wording::{System, foreign};
 use crate::seeds::seeds;
 use crate::trace::files::try_import;
-use raftwerk::reports::ElectionRow;
-use raftwerk::reports::logs::report;
+use raftwerk::internal::report::ElectionRow;
+use raftwerk::internal::report::log_report as report;
 
 /// Each file's name, and its lines with their true times.
 type Logs = Vec<(String, Vec<(u64, String)>)>;

@@ -1,8 +1,9 @@
 //! Small logs, each with one kind of outage.
 
 use crate::trace::files::{fault_lines, import, path, replay_of, table, text};
-use raftwerk::reports::ElectionRow;
-use raftwerk::reports::logs::{leadership_timeline, report};
+use raftwerk::internal::page::logs::leadership_timeline;
+use raftwerk::internal::report::ElectionRow;
+use raftwerk::internal::report::log_report as report;
 use raftwerk::trace::Import;
 use serde_json::{Map, Value, json};
 

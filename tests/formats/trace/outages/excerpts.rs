@@ -2,8 +2,8 @@
 
 use super::causes::{nomad, rows};
 use crate::trace::files::{cluster, fault_lines, import, table, text};
-use raftwerk::reports::SectionReport;
-use raftwerk::reports::logs::report;
+use raftwerk::internal::report::SectionReport;
+use raftwerk::internal::report::log_report as report;
 use raftwerk::trace::listed_elections;
 
 const START: &str = "nomad.raft: initial configuration: index=9 servers=[]";

@@ -1,7 +1,7 @@
 //! Real Vault and Nomad clusters. `outages.json` has the times that the recording script measured around each fault.
 
 use crate::trace::files::{cluster, import, path};
-use raftwerk::reports::logs::report;
+use raftwerk::internal::report::log_report as report;
 use serde_json::Value;
 
 /// The milliseconds since midnight of `05:19:24.066` or `2026-12-26T05:19:24.066Z`.

@@ -14,9 +14,9 @@ const GRACE_TIMEOUTS: u64 = 3;
 const ELECTIONS_MAX: usize = 3;
 pub(crate) const WINDOW_TIMEOUTS: u64 = 10;
 
-const fn is_client_request(action: &Command) -> bool {
+const fn is_client_request(command: &Command) -> bool {
     matches!(
-        action,
+        command,
         Command::Append { .. } | Command::Ask { .. } | Command::ClientRequest { .. } | Command::ClientRead { .. }
     )
 }

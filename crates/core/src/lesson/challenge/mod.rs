@@ -135,9 +135,7 @@ impl Challenge {
             }
             // A forced timeout is stored without the timer's number, which depends on the seed.
             let action = match action {
-                Command::SetTimeout { replica, .. } => {
-                    Command::RunNow { event: session.sim().campaign(replica)? }.into()
-                }
+                Command::SetTimeout { replica, .. } => Command::RunNow { event: session.sim().campaign(replica)? },
                 other => other,
             };
             session.act_without_undo(action).ok()?;
@@ -218,8 +216,8 @@ impl Challenge {
     }
 
     #[must_use]
-    pub fn allows(&self, action: Command) -> bool {
-        is_uncounted(action) || Tool::of(action).is_some_and(|tool| self.tools.contains(&tool))
+    pub fn allows(&self, command: Command) -> bool {
+        is_uncounted(command) || Tool::of(command).is_some_and(|tool| self.tools.contains(&tool))
     }
 
     /// Whether the student has acted, even in an earlier visit.
@@ -235,14 +233,14 @@ impl Challenge {
 }
 
 /// Adding a client does not count as an action, because the first write or read does it automatically.
-const fn is_uncounted(action: Command) -> bool {
-    matches!(action, Command::AddClient { .. })
+const fn is_uncounted(command: Command) -> bool {
+    matches!(command, Command::AddClient { .. })
 }
 
 /// Whether the student took this action. `NumberEntries`, which gives the initial log entries their values, is
 /// excluded: it belongs to the setup, although it cannot be scheduled.
 pub fn is_student_action(placed_action: &Placed) -> bool {
-    !placed_action.is_planned && placed_action.command != Command::NumberEntries.into()
+    !placed_action.is_planned && placed_action.command != Command::NumberEntries
 }
 
 /// The student's actions up to the current position, with their times.

@@ -40,8 +40,8 @@ pub enum Tool {
 impl Tool {
     /// The kind to which an action belongs. `None` for an action that no challenge allows.
     #[must_use]
-    pub const fn of(action: Command) -> Option<Self> {
-        Some(match action {
+    pub const fn of(command: Command) -> Option<Self> {
+        Some(match command {
             Command::SetDurations { .. } => Self::Durations,
             Command::SetSyncInterval { .. } => Self::SyncInterval,
             Command::TakeBackup { .. } => Self::Backup,

@@ -425,7 +425,7 @@ pub(super) fn play(
     }
     fault_commands(state, base_run.links).into_iter().try_for_each(|command| player.act(command))?;
     let sim = player.sim();
-    let commands = player.dry_run.commands().map(Into::into).collect();
+    let commands = player.dry_run.commands().collect();
     let run = Run { commands, position: sim.steps(), playhead_us: sim.now_us(), ..base_run };
     Some(History { run, term_summaries })
 }

@@ -8,7 +8,7 @@
 mod challenge;
 
 use crate::prelude::*;
-use raftwerk::explain::Change;
+use raftwerk::internal::explain::{Change};
 
 pub const PLAN: LessonPlan = LessonPlan::new(Topic::Paper, play, challenge::spec).minutes(6);
 
@@ -187,7 +187,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use raftwerk::lesson::replay;
+    use raftwerk::internal::lesson::{replay};
 
     /// The fourth chapter of release 1.4, in which the voters had already voted in the candidate's term.
     const RELEASED_RUN: &str = "1.AAEDAQQAoJwBAcC4AgKIJw8AAAUBAgQFAQEBAQAAAQEBAQEBAAABAQEBAQEAAAEBAQEBAQAAAQEBAQEBAAABAQUTABEBAgIBCQEBAQEBCAcKBQEBARMAoqAXANmDBqetBQCUqxYAAKCcAQAAk9MLq_UK4rQWt8oKAACgnAETAwEAAAEXAwEDAQQBBQwBAAIBAAEAFwIBAQECAwUAAAMXBAECAQMBBAEFDAUAAwEABQABAQAYAwEAAAMDAQAABBcCAQQBBQwBAAQBAAEAAQUAGAMFAAAFAAAAE5JhfbaCxVoRvqlCiRZ6ajoZbZ8HiCKyg";

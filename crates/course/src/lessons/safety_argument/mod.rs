@@ -10,7 +10,7 @@ mod challenge;
 use crate::prelude::*;
 use crate::steps::Step::{DropMessage, WaitMs, Write};
 use challenge::Attack;
-use raftwerk::lesson::majorities::{self, Group};
+use raftwerk::internal::lesson::majorities::{self, Group};
 use raftwerk::sim::FlightName;
 
 pub const PLAN: LessonPlan = LessonPlan::new(Topic::Rules, play, challenge::spec).minutes(12);

@@ -160,7 +160,7 @@ impl KRaftMessage {
                 put("voterDirectoryId", Value::Number(directory.into()));
                 match *change {
                     Change::Add { acks_when_committed, .. } => {
-                        put("ackWhenCommitted", Value::Bool(acks_when_committed))
+                        put("ackWhenCommitted", Value::Bool(acks_when_committed));
                     }
                     Change::Remove { .. } => {}
                     Change::Update { epoch, .. } => put("currentLeaderEpoch", Value::Signed(epoch.into())),

@@ -477,7 +477,7 @@ impl History {
             previous_state: None,
             actions: self.actions.clone(),
             performed: self.actions.partition_point(|placed| placed.step < start.steps()),
-            plans: VecDeque::new().into(),
+            plans: VecDeque::new(),
             skipped: Vec::new(),
             furthest_step: self.furthest_step,
             furthest_us: self.furthest_us,

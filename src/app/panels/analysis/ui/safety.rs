@@ -1,10 +1,10 @@
 //! The *Safety* part of *Analysis*: each property and its first violation.
 
 use crate::app::common::ui::button::{Button, ButtonKind};
-use crate::app::common::view::wording;
 use crate::app::stage::playback::model::player::PlaybackMsg;
 use crate::app::stage::run::model::effect::Effect;
 use crate::label;
+use crate::report::wording;
 use crate::session::Session;
 use crate::sim::Property;
 use yew::prelude::*;

@@ -2,13 +2,13 @@
 //! second column while two runs are compared.
 
 use crate::app::common::ui::button::Button;
-use crate::app::common::view::wording::{self, language};
-use crate::app::panels::analysis::view::{Costs, costs};
 use crate::app::panels::branches::ui::comparison::run_names;
 use crate::app::stage::run::model::context::RunContext;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::view_state::ViewMsg;
 use crate::label;
+use crate::report::costs::{Costs, costs};
+use crate::report::wording::{self, language};
 use crate::session::Session;
 use yew::prelude::*;
 

@@ -2,7 +2,6 @@
 //! under the other protocol, or the second of a pair of runs that are shown together.
 
 use crate::app::common::ui::button::{Button, ButtonSize};
-use crate::app::common::view::wording::language;
 use crate::app::stage::cluster::model::actions::Selected;
 use crate::app::stage::cluster::ui::drawing::ClusterView;
 use crate::app::stage::cluster::ui::viewport::Viewport;
@@ -14,6 +13,7 @@ use crate::app::stage::run::model::context::RunContext;
 use crate::app::stage::run::model::effect::Effect;
 use crate::label;
 use crate::raft::ReplicaSet;
+use crate::report::wording::language;
 use std::rc::Rc;
 use yew::prelude::*;
 

@@ -3,12 +3,12 @@
 
 use crate::app::common::ui::button::Button;
 use crate::app::common::ui::text_field::Text;
-use crate::app::common::view::wording;
 use crate::app::stage::run::model::branch_message::BranchMsg;
 use crate::app::stage::run::model::comparison::{ComparisonTarget, branch_name};
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::ui::{PanelContext, close_panel_button};
 use crate::label;
+use crate::report::wording;
 use crate::session::BranchView;
 use yew::prelude::*;
 

@@ -31,12 +31,12 @@ pub fn actions(sim: &Sim, node: Option<ReplicaId>, operation: DiskOperation) -> 
     let target_nodes = || sim.ids().filter(move |&id| node.is_none_or(|selected_id| selected_id == id));
     let is_restart = matches!(operation, DiskOperation::FailPower | DiskOperation::Restore | DiskOperation::Damage(_));
     let nodes_to_crash = target_nodes().filter(|&id| is_restart && sim.replica(id).is_some());
-    let crashes = nodes_to_crash.map(|replica| Command::Crash { replica, keep_unflushed: false }.into());
+    let crashes = nodes_to_crash.map(|replica| Command::Crash { replica, keep_unflushed: false });
     let action_for = |replica| match operation {
         DiskOperation::SetDurations(durations) => Command::SetDurations { replica, durations },
         DiskOperation::Stall(duration_us) => Command::StallDisk { replica, duration_us },
         DiskOperation::SetSyncInterval(interval_us) => Command::SetSyncInterval { replica, interval_us },
-        DiskOperation::FailPower => Command::Restart { replica, is_wiped: false }.into(),
+        DiskOperation::FailPower => Command::Restart { replica, is_wiped: false },
         DiskOperation::BackUp => Command::TakeBackup { replica },
         DiskOperation::Restore => Command::RestartFromBackup { replica },
         DiskOperation::Damage(offset) => Command::RestartTruncated { replica, offset },

@@ -3,13 +3,13 @@
 
 use crate::app::common::ui::button::{Button, ButtonSize};
 use crate::app::common::ui::controls::{click_handler, scroll_into_view};
-use crate::app::common::view::flights::message_of;
-use crate::app::common::view::wording::language;
 use crate::app::panels::events::view::rows::NextEvent;
 use crate::app::stage::playback::model::bulk::{Bulk, Scope};
 use crate::app::stage::run::model::effect::Effect;
 use crate::label;
 use crate::raft::ReplicaId;
+use crate::report::flights::message_of;
+use crate::report::wording::language;
 use crate::sim::{EventName, FlightName, Sim};
 use std::rc::Rc;
 use yew::prelude::*;

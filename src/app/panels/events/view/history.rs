@@ -1,9 +1,9 @@
 //! The event list: one line for each step around the current position, newest first.
 
 use crate::app::common::view::message_filter::EventFilter;
-use crate::app::common::view::wording;
 use crate::explain::{Explanation, Trigger, explain};
 use crate::raft::{NoteCategory, Traffic, Verdict};
+use crate::report::wording;
 use crate::session::Session;
 use crate::sim::{TraceEvent, TraceEventKind};
 

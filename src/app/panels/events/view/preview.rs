@@ -2,10 +2,10 @@
 //! its node grants a vote or steps down. Each comes from running the event on a copy of the cluster.
 
 use super::rows::NextEvent;
-use crate::app::common::view::inputs::is_notable;
-use crate::app::common::view::wording::{self, language};
 use crate::decision::Replay;
 use crate::raft::{AnyNote, Ballot, NoteCategory, Replica, ReplicaId, RoleKind, Status, Verdict};
+use crate::report::inputs::is_notable;
+use crate::report::wording::{self, language};
 use crate::session::Session;
 use crate::sim::{DiskNote, EventName, InputSource, Sim, TraceEventKind, disk_notes_of, notes_of};
 use crate::text::{Phrases, Sentence};

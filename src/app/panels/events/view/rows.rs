@@ -1,14 +1,14 @@
 //! The rows of the *Next events* list: each pending delivery, timer and task, with the actions that the user can take
 //! on it, such as delivering or dropping a message.
 
-use super::pending::{PendingItem, pending};
-use crate::app::common::view::flights::{duplicate, find_flight, message_of};
-use crate::app::common::view::rpc::{MessageNamer, accessible_name};
-use crate::app::common::view::values::format_value;
-use crate::app::common::view::wording::{self, language};
 use crate::executor::NEVER;
 use crate::label;
 use crate::raft::Value;
+use crate::report::flights::{duplicate, find_flight, message_of};
+use crate::report::pending::{PendingItem, pending};
+use crate::report::rpc::{MessageNamer, accessible_name};
+use crate::report::values::format_value;
+use crate::report::wording::{self, language};
 use crate::session::Session;
 use crate::sim::{Command, EventName, Flight, FlightName, NetworkMessage, Sim, client_number};
 

@@ -1,13 +1,13 @@
 use super::ModeComparison;
 use crate::app::common::view::replay::Transition;
-use crate::app::common::view::wording;
 use crate::app::panels::disks::model::{DiskOperation, actions};
 use crate::app::panels::executor::view::list::{Row, TaskList, TaskState};
 use crate::app::panels::executor::view::picture::{Focus, Picture, Subject};
-use crate::app::stage::narration::view::summary::narration;
 use crate::app::stage::playback::model::next_task::TaskMoves;
 use crate::explain::explain;
 use crate::raft::{ExecutorMode, Family, Fault, ProtocolSettings, ReplicaId, RoleKind, TaskKind};
+use crate::report::narration::summary::narration;
+use crate::report::wording;
 use crate::scenario::Run;
 use crate::seeds::{is_quick, sample};
 use crate::session::Session;
@@ -211,7 +211,6 @@ fn any_waiting_task_can_fail_and_its_link_shows_the_stopped_driver() {
             assert_eq!(failed.waiting, [], "{context}");
             assert!(failed.notes[0].starts_with("A task threw an exception."), "{context}");
             let narration = narration(&reopened, false);
-            #[expect(clippy::disallowed_methods, reason = "the released calls must report the exception too")]
             let sentence = wording::sentence(&reopened, &explain(reopened.last_step(), false));
             for text in [narration.brief, narration.full, sentence].map(|sentence| sentence.plain(&[])) {
                 assert!(text.contains("threw an exception") && !text.contains("full"), "{context}: {text}");
@@ -225,7 +224,7 @@ fn any_waiting_task_can_fail_and_its_link_shows_the_stopped_driver() {
 #[test]
 fn a_full_executor_outside_a_simulation_is_still_called_full() {
     let language = wording::language();
-    let sentence = language.fault(ReplicaId(0), Fault::TaskFailed);
+    let sentence = language.fault(ReplicaId(0), Fault::ExecutorFull);
     assert!(sentence.plain(&[]).contains("queue is full"));
 }
 

@@ -1,7 +1,7 @@
 //! Finds the tasks that one node has run in a trace, and the message that each of them handled.
 
-use crate::app::common::view::rpc::MessageId;
 use crate::raft::{AnyKind, MessageSummary, ReplicaId, TaskKind};
+use crate::report::rpc::MessageId;
 use crate::session::Session;
 use crate::sim::{Command, TraceEvent, TraceEventKind, client_number};
 

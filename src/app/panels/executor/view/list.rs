@@ -4,10 +4,10 @@ use super::history::{Arrival, NodeHistory, PastTask};
 use super::queues::{ExecutorSnapshot, NodeExecutor, Task, task_name};
 use super::summary::{describe_task, message_name, peer_name, time_between};
 use crate::app::common::view::halt::halt_reason;
-use crate::app::common::view::rpc::MessageNamer;
-use crate::app::common::view::wording::language;
 use crate::label;
 use crate::raft::{ExecutorMode, TaskKind, TimerKind};
+use crate::report::rpc::MessageNamer;
+use crate::report::wording::language;
 use crate::session::Session;
 use crate::sim::{Command, TraceEventKind};
 

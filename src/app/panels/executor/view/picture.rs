@@ -5,11 +5,11 @@ use super::list::{ListReader, Row, TaskList};
 use super::polling_thread::polling_thread_list;
 use super::queues::ExecutorSnapshot;
 use super::summary::time_between;
-use crate::app::common::view::rpc::MessageNamer;
-use crate::app::common::view::wording::{self, language};
 use crate::label;
 use crate::lesson::beat::TaskMark;
 use crate::raft::{ExecutorMode, ReplicaId, TaskKind, TimerKind};
+use crate::report::rpc::MessageNamer;
+use crate::report::wording::{self, language};
 use crate::session::Session;
 use crate::sim::TraceEventKind;
 

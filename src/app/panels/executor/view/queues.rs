@@ -2,8 +2,8 @@
 //! event ran or cancelled, and which are ready or scheduled.
 
 use crate::app::common::view::disk_work::Progress;
-use crate::app::common::view::wording::{self, language};
 use crate::raft::{ExecutorMode, ReplicaId, TaskKind};
+use crate::report::wording::{self, language};
 use crate::session::Session;
 use crate::sim::{Command, Sim, TraceEvent, TraceEventKind};
 use crate::tr;

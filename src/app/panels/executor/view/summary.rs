@@ -2,10 +2,10 @@
 
 use super::history::PastTask;
 use crate::app::common::view::disk_work::format_duration;
-use crate::app::common::view::rpc::{MessageId, MessageNamer};
-use crate::app::common::view::wording::{self, language};
 use crate::label;
 use crate::raft::{AnyKind, AnyNote, MessageSummary, NoteCategory, ReplicaId, RoleCause, RoleKind, TaskKind, Verdict};
+use crate::report::rpc::{MessageId, MessageNamer};
+use crate::report::wording::{self, language};
 use crate::session::Session;
 use crate::sim::{TraceEventKind, notes_of};
 

@@ -2,23 +2,23 @@
 //! the actions on it. Each action is an [`Offer`]: a button's label with its effect.
 
 use super::details::{ButtonAction, Details, details};
-use crate::app::common::view::flights::{find_flight, message_of};
 use crate::app::common::view::replay::Transition;
 use crate::app::common::view::table_parts::{TERM_KEYS, VOTE_KEYS, Withheld};
-use crate::app::common::view::wording::{self, language};
 use crate::app::panels::events::view::rows::timer_actions;
 use crate::app::panels::inspector::view::comparison::Topic;
 use crate::app::panels::inspector::view::event::{EventStatus, EventView, event_view};
 use crate::app::panels::rules::view::{AppliedRule, applied_rules};
 use crate::app::stage::cluster::model::actions::Selected;
 use crate::app::stage::cluster::view::requests::recent_receipts;
-use crate::app::stage::narration::view::requests::at_node;
 use crate::app::stage::run::model::context::RunContext;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::offer::Offer;
 use crate::app::stage::run::model::view_state::{Overlay, ViewMsg, Viewpoint};
 use crate::executor::NEVER;
 use crate::raft::{ReplicaId, RoleKind, Traffic, Verdict};
+use crate::report::flights::{find_flight, message_of};
+use crate::report::narration::requests::at_node;
+use crate::report::wording::{self, language};
 use crate::session::Session;
 use crate::sim::{Command, FlightName, Sim};
 use crate::text::Sentence;

@@ -3,14 +3,8 @@
 //!
 //! Every subject has the same structure (a sentence, fields, tables and actions), so one component draws them all.
 
-use crate::app::common::view::entry_names::read_result;
-use crate::app::common::view::flights::{duplicate, find_flight};
-use crate::app::common::view::rpc::{MessageNamer, accessible_name, request_name};
-use crate::app::common::view::wording::{self, language};
-use crate::app::panels::events::view::pending::{QueuedTask, tasks};
 use crate::app::panels::events::view::rows::message_actions;
 use crate::app::panels::inspector::view::causes::Thread;
-use crate::app::panels::inspector::view::fields::{self, Row};
 use crate::app::stage::cluster::model::actions::{Selected, shutdown};
 use crate::app::stage::cluster::model::description::describe;
 use crate::app::stage::cluster::view::scene::next_value;
@@ -18,6 +12,12 @@ use crate::app::stage::playback::model::player::PlaybackMsg;
 use crate::explain::{Question, entry_at, entry_on, holders};
 use crate::label;
 use crate::raft::{Replica, ReplicaId, RoleKind, Traffic, Verdict};
+use crate::report::entry_names::read_result;
+use crate::report::fields::{self, Row};
+use crate::report::flights::{duplicate, find_flight};
+use crate::report::pending::{QueuedTask, tasks};
+use crate::report::rpc::{MessageNamer, accessible_name, request_name};
+use crate::report::wording::{self, language};
 use crate::session::Session;
 use crate::sim::{
     ClientOperation, Command, EventName, Flight, FlightName, LinkConditions, Outcome, TraceEventKind, client_id, fate,

@@ -2,11 +2,11 @@
 //! know.
 
 use super::card::{Inspection, node_view_offer};
-use crate::app::common::view::wording;
 use crate::app::panels::inspector::view::event::{EventView, past_event};
 use crate::app::stage::cluster::model::actions::Selected;
 use crate::app::stage::run::model::context::RunContext;
 use crate::app::stage::viewpoint::model::NodeView;
+use crate::report::wording;
 
 /// What the viewing node knows of the selected node, or else the message that it has just handled.
 pub fn node_view_card(run: RunContext<'_>, node_view: &NodeView) -> Option<Inspection> {

@@ -6,7 +6,6 @@ use super::event::{comparison_table, reaction_text};
 use crate::app::common::ui::button::{Button, ButtonKind, ButtonSize};
 use crate::app::common::ui::controls::click_handler;
 use crate::app::common::ui::sentence::render_sentence;
-use crate::app::common::view::flights::message_of;
 use crate::app::panels::inspector::model::card::{Inspection, Pager};
 use crate::app::panels::inspector::view::event::EventStatus;
 use crate::app::panels::rules::ui::rule_statement;
@@ -16,6 +15,7 @@ use crate::app::stage::run::model::offer::Offer;
 use crate::app::stage::run::model::view_state::ViewMsg;
 use crate::app::stage::run::ui::PanelContext;
 use crate::label;
+use crate::report::flights::message_of;
 use crate::sim::FlightName;
 use yew::prelude::*;
 

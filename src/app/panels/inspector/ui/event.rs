@@ -1,11 +1,11 @@
 //! Draws the two parts of the inspector that describe a message or a timeout: the table that compares the message with
 //! its receiver's state, and the text that says how the node reacts and by which rule.
 
-use crate::app::common::view::flights::message_of;
 use crate::app::panels::inspector::view::comparison::Comparison;
 use crate::app::panels::inspector::view::event::{EventStatus, EventView};
 use crate::app::panels::rules::view::{AppliedRule, wording};
 use crate::label;
+use crate::report::flights::message_of;
 use yew::prelude::*;
 
 fn comparison_row(comparison: &Comparison) -> Html {

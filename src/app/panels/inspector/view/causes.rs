@@ -2,8 +2,8 @@
 //!
 //! Its cause is the message whose delivery sent it, and so on back to a timer or a command. Its consequences are the
 //! messages sent on its own delivery. Only events with retained traces are searched.
-use crate::app::common::view::inputs::input_that;
-use crate::app::common::view::rpc::MessageId;
+use crate::report::inputs::input_that;
+use crate::report::rpc::MessageId;
 use crate::session::Session;
 use crate::sim::{TraceEvent, TraceEventKind};
 

@@ -1,12 +1,12 @@
 //! Lists for the inspector everything that an event changes at its node: variables ("term 1 → 2"), log entries and the
 //! election timer.
 
-use crate::app::common::view::values::format_value;
-use crate::app::common::view::wording::{self, language};
 use crate::decision::Replay;
 use crate::executor::MICROS_PER_MILLI;
 use crate::label;
 use crate::raft::{AnyReplica, Log, Replica, ReplicaId, TaskKind, Value};
+use crate::report::values::format_value;
+use crate::report::wording::{self, language};
 use crate::session::Session;
 use std::ops::Range;
 

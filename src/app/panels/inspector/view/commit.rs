@@ -1,11 +1,11 @@
 //! The inspector's sentence that justifies a leader's decision on a commit. It gives the index in question (the paper's
 //! N, or an offset in KRaft), and the voters that are known to have that entry.
 
-use crate::app::common::view::wording;
 use crate::decision::{Decision, Outcome};
 use crate::explain::acknowledged;
 use crate::raft::checks::RuleName;
 use crate::raft::{ReplicaId, ReplicaSet, RoleKind};
+use crate::report::wording;
 use crate::session::Session;
 use crate::sim::HandledInput;
 use crate::text::Sentence;

@@ -1,11 +1,11 @@
 //! The inspector's table for a message. Each row sets an argument of the message beside the value that its receiver has
 //! before it arrives: for example, a candidate's last log entry beside the voter's own.
 
-use crate::app::common::view::values::format_value;
-use crate::app::common::view::wording::{self, language};
 use crate::label;
 use crate::raft::checks::RuleName;
 use crate::raft::{AnyKind, MessageSummary, Payload, Records, Replica, ReplicaId, RoleKind, Status, Value, Verdict};
+use crate::report::values::format_value;
+use crate::report::wording::{self, language};
 use crate::session::Session;
 use crate::sim::{FlightName, NetworkMessage, Sim};
 

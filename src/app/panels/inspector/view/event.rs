@@ -7,15 +7,15 @@
 use super::changes::changes;
 use super::commit::commit_evidence;
 use super::comparison::{Comparison, comparisons};
-use crate::app::common::view::flights::{find_flight, message_of, triggering_event};
 use crate::app::common::view::replay::standard_behaviours;
-use crate::app::common::view::rpc::MessageNamer;
-use crate::app::common::view::wording::{self, language};
-use crate::app::panels::events::view::pending::event_text;
 use crate::app::panels::events::view::preview::preview_sentence;
 use crate::app::panels::rules::view::{AppliedRule, applied_rules};
 use crate::decision::{Decision, Replay, deciding_check, verdict};
 use crate::raft::checks::{Check, RuleName};
+use crate::report::flights::{find_flight, message_of, triggering_event};
+use crate::report::pending::event_text;
+use crate::report::rpc::MessageNamer;
+use crate::report::wording::{self, language};
 use crate::session::Session;
 use crate::sim::{
     Command, EventName, FlightName, HandledInput, InputSource, Sim, TraceEventKind, client_number, notes_of,

@@ -5,4 +5,3 @@ mod changes;
 mod commit;
 pub mod comparison;
 pub mod event;
-pub mod fields;

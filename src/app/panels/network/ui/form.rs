@@ -4,7 +4,6 @@
 use super::schedule::schedule_section;
 use crate::app::common::ui::button::Button;
 use crate::app::common::ui::number_form::{Field, NumberForm};
-use crate::app::common::view::wording;
 use crate::app::panels::inspector::model::details::Purpose;
 use crate::app::panels::inspector::ui::details::command_field;
 use crate::app::panels::inspector::ui::link_conditions::link_conditions_form;
@@ -14,6 +13,7 @@ use crate::app::stage::run::model::view_state::{Overlay, ViewMsg};
 use crate::app::stage::run::ui::{PanelContext, close_panel_button};
 use crate::explain::Question;
 use crate::label;
+use crate::report::wording;
 use crate::sim::{ClientOptions, Command, Writes, client_id};
 use std::rc::Rc;
 use yew::prelude::*;

@@ -3,10 +3,10 @@
 
 use crate::app::common::ui::button::Button;
 use crate::app::common::ui::number_field::Number;
-use crate::app::common::view::wording::{self, language};
 use crate::app::stage::run::model::context::RunContext;
 use crate::app::stage::run::model::effect::Effect;
 use crate::label;
+use crate::report::wording::{self, language};
 use crate::session::Session;
 use crate::sim::{CommandError, Plan};
 use crate::text::Sentence;

@@ -4,7 +4,6 @@ use super::settings::settings_fields;
 use crate::app::common::ui::button::{Button, ButtonKind};
 use crate::app::common::ui::controls::segmented_control;
 use crate::app::common::ui::number_field::input_value;
-use crate::app::common::view::wording::language;
 use crate::app::panels::new_cluster::model::form::{NewCluster, NewClusterMsg};
 use crate::app::panels::new_cluster::model::settings::{Draft, Network, cluster};
 use crate::app::stage::run::model::effect::Effect;
@@ -12,6 +11,7 @@ use crate::app::stage::run::model::view_state::Overlay;
 use crate::app::stage::run::ui::close_panel_button;
 use crate::label;
 use crate::raft::{Family, REPLICAS_MAX};
+use crate::report::wording::language;
 use crate::scenario::Run;
 use yew::prelude::*;
 

@@ -2,9 +2,9 @@
 
 use crate::app::common::ui::number_field::input_value;
 use crate::app::common::ui::select::Select;
-use crate::app::common::view::wording::language;
 use crate::app::panels::new_cluster::model::settings::{Draft, Field, Kind, fields};
 use crate::label;
+use crate::report::wording::language;
 use yew::prelude::*;
 
 #[derive(Clone, Copy, PartialEq, Eq)]

@@ -1,12 +1,12 @@
 //! The cards of the *Outcomes* pane: one for each way in which the election can end, and then those of the nodes that
 //! cannot win. The percentages come from [`Shares`], which counts the outcomes of random continuations of the run.
 
-use super::percent::percentages;
-use super::reasons::Reasons;
-use crate::app::common::view::wording::{self, language};
 use crate::explain::QuestionAnswer;
 use crate::outcome::{Defeat, Obstacle, Outcome, Outcomes, Possibility, Shares, election_wait_limit_us};
 use crate::raft::{ReplicaId, ReplicaSet};
+use crate::report::outcomes::percent::percentages;
+use crate::report::outcomes::reasons::Reasons;
+use crate::report::wording::{self, language};
 use crate::session::{Demonstration, Session};
 use crate::text::Sentence;
 use crate::{label, tr};

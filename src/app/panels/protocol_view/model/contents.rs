@@ -3,7 +3,6 @@
 
 use crate::app::common::view::replay::Transition;
 use crate::app::common::view::table_parts::Withheld;
-use crate::app::common::view::wording;
 use crate::app::panels::events::view::preview::previews;
 use crate::app::panels::events::view::rows::{NextEvent, next_events};
 use crate::app::panels::executor::model::ModeComparison;
@@ -12,7 +11,6 @@ use crate::app::panels::executor::view::queues::ExecutorSnapshot;
 use crate::app::panels::inspector::model::card::Inspection;
 use crate::app::panels::outcomes::model::OutcomeSampling;
 use crate::app::panels::outcomes::view::cards::{Cards, cards};
-use crate::app::panels::outcomes::view::{Forecast, entry_forecasts};
 use crate::app::panels::rules::view::states::{StateDiagram, state_diagram};
 use crate::app::panels::rules::view::{Rules, applied_rules};
 use crate::app::panels::sequence::view::activity::Activity;
@@ -28,6 +26,8 @@ use crate::label;
 use crate::lesson::challenge::Tool;
 use crate::outcome::outcomes;
 use crate::raft::ReplicaId;
+use crate::report::outcomes::forecasts::{Forecast, entry_forecasts};
+use crate::report::wording;
 use crate::session::Session;
 use crate::sim::Sim;
 use std::rc::Rc;

@@ -6,7 +6,6 @@
 
 use crate::app::common::model::route::TASKS;
 use crate::app::common::view::message_filter::Spacing;
-use crate::app::common::view::wording;
 use crate::app::panels::inspector::model::details::details;
 use crate::app::panels::why::model::parse_question;
 use crate::app::stage::cluster::model::actions::Selected;
@@ -15,6 +14,7 @@ use crate::app::stage::run::model::passage::BeatParameter;
 use crate::app::stage::run::model::protocol_view::{PANE_NAMES, ProtocolView};
 use crate::app::stage::run::model::view_state::{Overlay, Tab, ViewMsg, ViewState};
 use crate::raft::ReplicaId;
+use crate::report::wording;
 use crate::session::Session;
 use crate::sim::client_id;
 

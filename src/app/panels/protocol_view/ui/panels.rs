@@ -6,7 +6,6 @@ use crate::app::common::ui::button::{Button, ButtonKind, ButtonSize};
 use crate::app::common::ui::controls::click_handler;
 use crate::app::common::ui::number_field::input_value;
 use crate::app::common::view::message_filter::Spacing;
-use crate::app::common::view::wording;
 use crate::app::panels::events::ui::list::event_list;
 use crate::app::panels::events::ui::next_events::{BulkActions, NextEvents, possible_bulk_actions};
 use crate::app::panels::executor::ui::panel::executor_panel;
@@ -30,6 +29,7 @@ use crate::app::stage::run::model::toolbar::ToolbarMsg;
 use crate::app::stage::run::model::view_state::Overlay;
 use crate::label;
 use crate::raft::{ReplicaSet, Variant};
+use crate::report::wording;
 use crate::sim::FlightName;
 use yew::prelude::*;
 

@@ -5,8 +5,6 @@ pub mod states;
 
 use crate::app::common::ui::button::{Button, ButtonSize};
 use crate::app::common::ui::controls::{click_handler, scroll_into_view};
-use crate::app::common::view::counterexample::counterexample_link;
-use crate::app::common::view::wording::{language, rule_change_name};
 use crate::app::panels::rules::view::{AppliedRule, Rules, wording};
 use crate::app::stage::playback::model::player::PlaybackMsg;
 use crate::app::stage::run::model::effect::Effect;
@@ -14,6 +12,8 @@ use crate::app::stage::saved_runs::model::current::RunsMsg;
 use crate::label;
 use crate::raft::checks::ProtocolRule;
 use crate::raft::{Family, ProtocolSettings, Variant};
+use crate::report::counterexample::counterexample_link;
+use crate::report::wording::{language, rule_change_name};
 use std::rc::Rc;
 use yew::prelude::*;
 

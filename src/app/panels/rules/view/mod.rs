@@ -3,10 +3,10 @@
 
 pub mod states;
 
-use crate::app::common::view::values::format_value;
 use crate::label;
 use crate::raft::checks::{Check, ProtocolRule};
 use crate::raft::{Family, Value};
+use crate::report::values::format_value;
 use crate::session::Session;
 use std::cmp::Ordering;
 

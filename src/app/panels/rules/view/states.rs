@@ -1,9 +1,9 @@
 //! The state diagram of a protocol, with the state of each node and the transition of the last event.
 
-use crate::app::common::view::wording;
 use crate::label;
 use crate::raft::RoleKind::{self, Candidate, Follower, Leader, Prospective, Resigned, Unattached};
 use crate::raft::{Replica, ReplicaId};
+use crate::report::wording;
 use crate::session::Session;
 use crate::sim::TraceEventKind;
 

@@ -3,9 +3,9 @@
 
 use super::content::Sequence;
 use crate::app::common::view::disk_work::{Progress, format_duration, work_name};
-use crate::app::common::view::wording::{self, language};
 use crate::label;
 use crate::raft::{ReplicaId, TaskKind};
+use crate::report::wording::{self, language};
 use crate::session::Session;
 use crate::sim::{DiskNote, MarkKind, WorkKind, disk_notes_of};
 

@@ -2,10 +2,10 @@
 //! were scheduled to arrive, so it shows the order in which things happened.
 
 use crate::app::common::view::message_filter::{TrafficKinds, is_routine_traffic, kind};
-use crate::app::common::view::rpc::{MessageId, MessageNamer, Rpc, accessible_name};
-use crate::app::common::view::wording::{self, language};
 use crate::label;
 use crate::raft::{AnyKind, MessageSummary, ReplicaId, RoleKind, TaskKind};
+use crate::report::rpc::{MessageId, MessageNamer, Rpc, accessible_name};
+use crate::report::wording::{self, language};
 use crate::session::Session;
 use crate::sim::{Command, EventName, MarkKind, SendOutcome, TraceEvent, TraceEventKind, client_id};
 use std::collections::BTreeMap;

@@ -3,11 +3,11 @@
 
 use super::content::{End, Message, Sequence};
 use crate::app::common::view::message_filter::Spacing;
-use crate::app::common::view::wording::language;
 use crate::app::stage::cluster::view::arrows::{Rect, Route};
 use crate::app::stage::cluster::view::lines::line_width;
 use crate::app::stage::cluster::view::placement::Point;
 use crate::raft::ReplicaId;
+use crate::report::wording::language;
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct Text {

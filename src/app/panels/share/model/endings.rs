@@ -1,12 +1,12 @@
 //! A shared link can ask its recipient "What happens next?", and then play the answer. This lists the steps at which the
 //! sender can make that playback stop, and shows the answer at one of them.
 
-use crate::app::common::view::wording::{self, language};
 use crate::app::stage::narration::view::answer::{Answer, answer_lines};
-use crate::app::stage::narration::view::summary::narration;
 use crate::app::stage::run::model::ending::Lookahead;
 use crate::app::stage::steps::view::list::{is_notable, last_event};
 use crate::label;
+use crate::report::narration::summary::narration;
+use crate::report::wording::{self, language};
 use crate::session::Session;
 use std::collections::BTreeMap;
 

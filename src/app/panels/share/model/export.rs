@@ -1,10 +1,10 @@
 //! Converts the start and end times that the user types for an export into a range of events, and checks its size.
 
-use super::diagram::{MERMAID_MAX, last_fitting_end, mermaid_length};
 use crate::app::common::model::fields::{format_number, read};
-use crate::app::panels::share::view::mermaid;
 use crate::executor::MICROS_PER_MILLI;
 use crate::label;
+use crate::report::export::mermaid;
+use crate::report::mermaid_limit::{MERMAID_MAX, last_fitting_end, mermaid_length};
 use crate::session::Session;
 use crate::text::Failure;
 

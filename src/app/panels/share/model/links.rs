@@ -1,10 +1,9 @@
 //! Builds the URLs that the *Share* panel offers for a run or a lesson, and the `iframe` code that embeds them.
 
 use crate::app::common::model::route::{BEAT, LessonLink, Route, Subject, UNTIL};
-use crate::app::common::view::wording;
-use crate::app::common::view::wording::{PRODUCT, language};
 use crate::label;
 use crate::lesson::{Course, LessonStart};
+use crate::report::wording::{self, PRODUCT, language};
 use crate::scenario::{Chapter, Run, plain};
 use crate::session::Session;
 use html_escape::encode_quoted_attribute;

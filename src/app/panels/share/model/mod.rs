@@ -1,6 +1,5 @@
 //! The state and update logic of the *Share* panel.
 
-pub mod diagram;
 pub mod endings;
 pub mod export;
 pub mod links;

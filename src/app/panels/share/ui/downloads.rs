@@ -2,12 +2,12 @@
 
 use crate::app::common::model::files::file_name;
 use crate::app::common::ui::bridge::{Bridge, download};
-use crate::app::panels::share;
 use crate::app::panels::share::model::export::{check_diagram, parse_step_range};
 use crate::app::panels::share::model::links;
 use crate::app::stage::run::model::context::RunContext;
 use crate::app::stage::saved_runs::model::current::Runs;
 use crate::app::stage::saved_runs::model::store;
+use crate::report::export;
 use crate::scenario::plain;
 use crate::session::Session;
 use crate::text::Failure;
@@ -76,22 +76,18 @@ pub fn start_export(
         Format::Scenario => save("json", "application/json", session.run().to_json() + "\n"),
         Format::Mermaid => {
             let (session, first_step, last_step) = parse_step_range(session, from_text, to_text)?;
-            let diagram = share::view::mermaid(&session, first_step, last_step);
+            let diagram = export::mermaid(&session, first_step, last_step);
             // The file is saved even if it is too long for Mermaid. The error is then only a warning.
             save("mmd", "text/plain", diagram.clone());
             check_diagram(&diagram, &session, from_text, to_text)?;
         }
         Format::JsonLines => {
             let (session, first_step, last_step) = parse_step_range(session, from_text, to_text)?;
-            save(
-                "jsonl",
-                "application/jsonl",
-                share::view::as_json_lines(&share::view::lines(&session, first_step, last_step)),
-            );
+            save("jsonl", "application/jsonl", export::as_json_lines(&export::lines(&session, first_step, last_step)));
         }
         Format::Text => {
             let (session, first_step, last_step) = parse_step_range(session, from_text, to_text)?;
-            save("txt", "text/plain", share::view::as_text(&share::view::lines(&session, first_step, last_step)));
+            save("txt", "text/plain", export::as_text(&export::lines(&session, first_step, last_step)));
         }
     }
     Ok(None)

@@ -4,8 +4,8 @@ use super::qr::Qr;
 use super::single_file::SingleFile;
 use crate::app::common::ui::button::ButtonKind;
 use crate::app::common::ui::clipboard::CopyButton;
-use crate::app::common::view::wording::language;
 use crate::label;
+use crate::report::wording::language;
 use yew::prelude::*;
 
 /// Links above this length are cut off by some programs.

@@ -7,7 +7,8 @@ use crate::app::common::model::environment::PageEnvironment;
 use crate::app::common::model::log_import::embedded_scenario;
 use crate::app::panels::documents::model::typing::difference;
 use crate::app::panels::state_editor::view::paste::error_text;
-use crate::app::stage::saved_runs::model::{current, input};
+use crate::app::stage::saved_runs::model::current;
+use crate::document::input;
 use crate::setup::paste::{Answer, BYTES_MAX, PasteError};
 
 /// Whether a pasted text is a Raftwerk link or scenario file, even a damaged one, rather than logs.

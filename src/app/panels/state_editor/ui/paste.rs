@@ -9,7 +9,6 @@ use crate::app::common::ui::button::Button;
 use crate::app::common::ui::clipboard::pasted_text;
 use crate::app::common::ui::number_field::input_value;
 use crate::app::common::ui::select::Select;
-use crate::app::common::view::wording::language;
 use crate::app::panels::documents::model::state::DocumentMsg;
 use crate::app::panels::state_editor::model::form::Editor;
 use crate::app::panels::state_editor::model::paste_status::PasteStatus;
@@ -18,6 +17,7 @@ use crate::app::panels::state_editor::view::paste::{
 };
 use crate::label;
 use crate::raft::{ReplicaId, RoleKind};
+use crate::report::wording::language;
 use crate::scenario::{plain, plain_names};
 use crate::setup::paste::{Answer, BYTES_MAX, Meaning, Question, Reading, Scope, fitting_scope, targets};
 use crate::setup::{Column, Role, Row};

@@ -8,7 +8,6 @@ use super::lesson::chapter_names;
 use super::step_form::{error_message, step_form};
 use crate::app::common::ui::button::{Button, ButtonKind, ButtonSize};
 use crate::app::common::ui::controls::click_handler;
-use crate::app::common::view::wording::language;
 use crate::app::panels::walkthrough::model::chapters::{ChapterMsg, chapter_numbers, played_step_count};
 use crate::app::panels::walkthrough::model::editor::{Author, AuthorMsg};
 use crate::app::panels::walkthrough::model::lessons::included_lesson;
@@ -16,6 +15,7 @@ use crate::app::stage::run::model::effect::Effect;
 use crate::label;
 use crate::lesson::Lesson;
 use crate::lesson::walkthrough::Step;
+use crate::report::wording::language;
 use crate::scenario::plain;
 use yew::prelude::*;
 

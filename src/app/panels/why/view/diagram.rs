@@ -1,12 +1,12 @@
 //! The sequence diagram of the *Why?* panel. It shows only the events of one [`Chain`] of causes, each as a numbered
 //! marker, and the messages ([`Hop`]s) that they depend on.
 
-use super::text::{action_at, entry_name};
-use crate::app::common::view::rpc::{MessageNamer, accessible_name};
-use crate::app::common::view::wording;
 use crate::app::panels::sequence::view::content::{self, End, Message, Sequence, lifelines};
 use crate::app::panels::sequence::view::geometry::Marker;
 use crate::cause::{Chain, Event, Hop, Link, Topic};
+use crate::report::rpc::{MessageNamer, accessible_name};
+use crate::report::why::text::{action_at, entry_name};
+use crate::report::wording;
 use crate::session::Session;
 use crate::sim::Command;
 use crate::text::Sentence;

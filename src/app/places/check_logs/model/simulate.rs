@@ -4,9 +4,9 @@
 //! of the state editor, which validates it and builds the run with the default settings ([`Run::newcomer`]). Entries
 //! that the log does not show are filled in consistently.
 
-use crate::app::panels::state_editor::view::finding;
 use crate::app::places::check_logs::view::replay::voters;
 use crate::raft::{Family, ReplicaId};
+use crate::report::state_table::problems::finding;
 use crate::scenario::{Code, InputError, Run};
 use crate::session::Session;
 use crate::setup::{Column, Role, Row, Table, evaluate};

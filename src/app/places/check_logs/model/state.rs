@@ -5,20 +5,19 @@
 
 use super::simulate::simulate;
 use crate::app::common::model::log_import::{Imported, LogRequest, may_be_log};
-use crate::app::places::check_logs::view::citation::place;
-use crate::app::places::check_logs::view::ending::{NodeEnding, node_endings};
-use crate::app::places::check_logs::view::findings::Finding;
-use crate::app::places::check_logs::view::hints::HintRow;
 use crate::app::places::check_logs::view::panels::{axis, state_table};
 use crate::app::places::check_logs::view::replay::leadership_timeline;
-use crate::app::places::check_logs::view::report::{self, ElectionRow};
-use crate::app::places::check_logs::view::verdict::{
-    Proof, describe_print_mistakes, headline, recorder_notes, test_advice, test_message,
-};
+use crate::app::places::check_logs::view::verdict::Proof;
 use crate::app::stage::node_table::view::variables::StateTable;
 use crate::app::stage::playback::model::player::PlaybackMsg;
 use crate::app::stage::timeline::view::leader_timeline::{Axis, LeaderTimeline};
 use crate::label;
+use crate::report::logs::citation::place;
+use crate::report::logs::ending::{NodeEnding, node_endings};
+use crate::report::logs::findings::Finding;
+use crate::report::logs::hints::HintRow;
+use crate::report::logs::report::{self, ElectionRow};
+use crate::report::logs::summary::{describe_print_mistakes, headline, recorder_notes, test_advice, test_message};
 use crate::scenario::InputError;
 use crate::session::Session;
 use crate::trace::{Clock, Excerpts, Import, ReadError, Replay, Trace, Verdict, main_section};

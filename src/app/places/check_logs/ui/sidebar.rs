@@ -4,9 +4,9 @@
 use crate::app::common::ui::button::{Button, ButtonKind};
 use crate::app::common::ui::controls::click_handler;
 use crate::app::places::check_logs::model::state::{CheckLogsMsg, ImportedLogs};
-use crate::app::places::check_logs::view::replay::plain;
-use crate::app::stage::narration::view::summary::Narration;
 use crate::label;
+use crate::report::logs::names::plain;
+use crate::report::narration::summary::Narration;
 use crate::trace::Replay;
 use yew::prelude::*;
 

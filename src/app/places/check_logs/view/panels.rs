@@ -1,14 +1,14 @@
 //! Builds the state table, the sequence diagram and the time axis for the replay of an imported log, in the same types
 //! as for a simulation.
 
-use super::duration::duration;
-use super::names::heading;
 use super::replay::{describe, joined_nodes, phrases, role_and_term, rpc, silent_label, stopped_label};
 use crate::app::panels::sequence::view::content::{End, Event, Lifeline, Message, Sequence};
 use crate::app::stage::node_table::view::variables::{StateCell, StateTable, Variable};
 use crate::app::stage::timeline::view::leader_timeline::{Axis, LeaderTimeline};
 use crate::label;
 use crate::raft::{ReplicaId, RoleKind};
+use crate::report::logs::duration::duration;
+use crate::report::logs::names::heading;
 use crate::trace::{self, Clock, EventKind, Format, InferredNode, Kind, MessageInFlight, Note, Replay};
 
 const UNKNOWN: &str = "?";

@@ -4,16 +4,16 @@
 //! In a [`Replay`], `minds()` are the inferred states of the nodes, `turns` their role changes, and `faults` the
 //! violations found.
 
-use super::names::full_name;
-use crate::app::common::view::rpc::Rpc;
-use crate::app::common::view::wording::language;
 use crate::app::stage::cluster::view::messages::{Flight, MessageStyle};
 use crate::app::stage::cluster::view::scene::{Node, Scene};
-use crate::app::stage::narration::view::summary::Narration;
 use crate::app::stage::timeline::view::leader_timeline::{Campaign, LeaderPeriod, LeaderTimeline};
 use crate::explain::Headline;
-use crate::raft::{Family, ReplicaId, ReplicaSet, RoleKind, Traffic};
-use crate::text::{Phrases, Sentence, Terminology, capital, log_event};
+use crate::raft::{ReplicaId, ReplicaSet, RoleKind, Traffic};
+use crate::report::logs::names::{node_name, plain, response_outcome, trace_family, trace_terminology};
+use crate::report::narration::summary::Narration;
+use crate::report::rpc::Rpc;
+use crate::report::wording::language;
+use crate::text::{Phrases, Terminology, log_event};
 use crate::trace::{Format, InferredNode, Kind, Message, MessageInFlight, Replay, Trace};
 use crate::{label, tr};
 use std::rc::Rc;
@@ -29,27 +29,9 @@ pub fn words(replay: &Replay) -> &'static Terminology {
     trace_terminology(&replay.trace)
 }
 
-pub(crate) fn trace_terminology(trace: &Trace) -> &'static Terminology {
-    language().terminology_of(trace_family(trace))
-}
-
 /// The phrases for the protocol that wrote a trace.
 pub(super) fn phrases(replay: &Replay) -> Phrases {
     language().for_family(trace_family(&replay.trace))
-}
-
-fn trace_family(trace: &Trace) -> Family {
-    if trace.format == Format::Kafka { Family::KAFKA } else { Family::PAPER }
-}
-
-/// A node's name in a sentence: `node 4` if the log only has a number.
-pub(crate) fn node_name(trace: &Trace, id: ReplicaId) -> String {
-    let name = &trace.names[id.index()];
-    if name.parse::<u64>().is_ok() { format!("{} {name}", label!("details-node")) } else { full_name(name) }
-}
-
-fn names(trace: &Trace) -> Vec<String> {
-    (0..).map(ReplicaId).take(trace.names.len()).map(|id| node_name(trace, id)).collect()
 }
 
 /// The word for a node that has logged nothing since the others lost contact with it.
@@ -60,15 +42,6 @@ pub(crate) fn silent_label() -> &'static str {
 /// The word for a node that is down. A log does not always show whether it crashed or shut down.
 pub(crate) fn stopped_label() -> &'static str {
     language().label("trace-stopped")
-}
-
-/// A sentence about a trace as plain text.
-#[must_use]
-pub fn plain(trace: &Trace, sentence: &Sentence) -> String {
-    let text = sentence.plain(&names(trace));
-    // A custom node name keeps its case.
-    let starts_with_words = ["details-node", "trace-this-server"].iter().any(|&id| text.starts_with(&label!(id)));
-    if starts_with_words { capital(&text) } else { text }
 }
 
 /// The nodes that have joined the cluster by now, each with the state that the log implies for it.
@@ -136,7 +109,7 @@ pub fn scene(replay: &Replay) -> Scene {
         let name = &replay.trace.names[id.index()];
         Rc::new(Node {
             id,
-            label: super::names::label(&replay.trace.names, name),
+            label: crate::report::logs::names::label(&replay.trace.names, name),
             name: plain(&replay.trace, &phrases(replay).replica_name(id, status, known_term, false, None)),
             hint: String::new(),
             // A node whose role is unknown is drawn as unattached.
@@ -169,15 +142,6 @@ pub fn scene(replay: &Replay) -> Scene {
         links: Vec::new(),
         client: None,
         changed_rules_notice: String::new(),
-    }
-}
-
-pub(super) fn response_outcome(response: &Message) -> String {
-    match (response.ok, response.kind) {
-        (None, _) => label!("rpc-unknown"),
-        (Some(false), _) => label!("rpc-rejected"),
-        (Some(true), Kind::Vote | Kind::PreVote) => label!("rpc-granted"),
-        (Some(true), _) => label!("rpc-success"),
     }
 }
 

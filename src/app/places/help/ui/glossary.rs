@@ -1,8 +1,8 @@
 //! The glossary on the help page.
 
-use crate::app::common::view::wording::language;
 use crate::app::places::help::view::{self, Term};
 use crate::label;
+use crate::report::wording::language;
 use yew::prelude::*;
 
 /// `searched_term_number` is the number of the term that a search has led to.

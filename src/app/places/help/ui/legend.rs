@@ -1,7 +1,6 @@
 //! The help page: a legend of all symbols, the keyboard shortcuts and the glossary.
 
 use crate::app::common::ui::manual;
-use crate::app::common::view::wording::language;
 use crate::app::stage::cluster::ui::marks::mark;
 use crate::app::stage::cluster::ui::svg::role_class;
 use crate::app::stage::cluster::ui::term_colours::term_class;
@@ -11,6 +10,7 @@ use crate::app::stage::node_table::ui::legend::appearance;
 use crate::app::stage::node_table::view::columns::SlotState;
 use crate::label;
 use crate::raft::RoleKind;
+use crate::report::wording::language;
 use crate::text::{LegendSection, LegendSymbol};
 use yew::prelude::*;
 

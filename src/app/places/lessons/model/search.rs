@@ -3,7 +3,6 @@
 
 use super::ranking::{DocumentText, Index, Match};
 use super::terms::mentions_kafka;
-use crate::app::common::view::wording::{language, rule_change_name};
 use crate::app::panels::rules::view::{message_id, wording};
 use crate::app::places::help::view::{all_terms, glossary};
 use crate::app::places::practice::model::{kind_name, kind_question};
@@ -16,6 +15,7 @@ use crate::lesson::{Answer, Chapter, Lesson};
 use crate::practice::Kind;
 use crate::raft::checks::ProtocolRule;
 use crate::raft::{Family, ProtocolSettings, QUORUM, Variant};
+use crate::report::wording::{language, rule_change_name};
 use crate::scenario::Run;
 use crate::text::{LANGUAGES, Language, fluent};
 

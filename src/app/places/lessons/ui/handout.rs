@@ -1,7 +1,6 @@
 //! A lesson for printing: its questions, then the answers on a separate page.
 
 use crate::app::common::view::table_parts::Withheld;
-use crate::app::common::view::wording::{self, language};
 use crate::app::stage::cluster::view::placement::Point;
 use crate::app::stage::node_table::ui::table::Table;
 use crate::app::stage::node_table::view::run::{TableOptions, node_table};
@@ -10,6 +9,7 @@ use crate::app::stage::run::model::references::lesson_references;
 use crate::app::stage::still::ui::StillPicture;
 use crate::lesson::journey::Moment;
 use crate::lesson::{ChapterWording, Course, StudentResponse};
+use crate::report::wording::{self, language};
 use crate::session::Session;
 use std::rc::Rc;
 use yew::prelude::*;

@@ -7,7 +7,6 @@ use crate::app::common::model::next_step::NextStep;
 use crate::app::common::model::route::{Route, Screen, Subject};
 use crate::app::common::ui::address;
 use crate::app::common::ui::button::{Button, ButtonKind};
-use crate::app::common::view::wording::language;
 use crate::app::places::lessons::model::record::{LessonStatus, StudentRecord};
 use crate::app::places::practice::model::run_score::RunScore;
 use crate::app::places::practice::model::{Request, kind_name};
@@ -15,6 +14,7 @@ use crate::app::stage::story::ui::chapter_url;
 use crate::label;
 use crate::lesson::{Lesson, LessonStart, path, story};
 use crate::practice::Kind;
+use crate::report::wording::language;
 use yew::prelude::*;
 
 const PRACTICE_MINUTES: u8 = 8;

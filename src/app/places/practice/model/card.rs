@@ -1,11 +1,11 @@
 //! The card that compares an incoming message with its receiver's state in a practice problem. It is the inspector's
 //! card, reworded because the student plays the receiver.
 
-use crate::app::common::view::flights::message_of;
 use crate::app::panels::inspector::view::comparison::{Comparison, Topic};
 use crate::app::panels::inspector::view::event::{EventView, event_view};
 use crate::label;
 use crate::practice::Problem;
+use crate::report::flights::message_of;
 use crate::session::Session;
 use crate::sim::EventName;
 

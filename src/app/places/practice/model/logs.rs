@@ -2,13 +2,13 @@
 //! entries of a request, or the resulting log. Clicking an entry can [`Edit`] the student's answer.
 
 use super::draft::{Draft, Edit};
-use crate::app::common::view::wording::language;
 use crate::app::stage::node_table::view::columns::{Logs, Slot, SlotState};
 use crate::app::stage::node_table::view::table::{NodeTable, TableSpec};
 use crate::app::stage::node_table::view::variables::{ABSENT, StateCell, Variable};
 use crate::label;
 use crate::practice::{Delivery, Election, Field, Message, NodeState};
 use crate::raft::{Family, PeerView, Replica, ReplicaId};
+use crate::report::wording::language;
 use crate::sim::Sim;
 use std::rc::Rc;
 

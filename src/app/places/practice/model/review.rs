@@ -1,9 +1,9 @@
 //! Where a student can study a rule after a mistake.
 
-use crate::app::common::view::counterexample::counterexample_link;
 use crate::label;
 use crate::raft::Family;
 use crate::raft::checks::ProtocolRule;
+use crate::report::counterexample::counterexample_link;
 
 /// The name of the lesson that teaches a rule.
 pub fn lesson(rule: &ProtocolRule) -> Option<&'static str> {

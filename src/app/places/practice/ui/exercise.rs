@@ -7,7 +7,6 @@ use super::motion::prefers_reduced_motion;
 use super::steps::replay_controls;
 use crate::app::common::ui::address;
 use crate::app::common::ui::button::{Button, ButtonKind};
-use crate::app::common::view::wording::{self, language, selected_language};
 use crate::app::panels::inspector::ui::event::comparison_table;
 use crate::app::places::practice::model::board::Board;
 use crate::app::places::practice::model::draft::Edit;
@@ -26,6 +25,7 @@ use crate::app::stage::viewpoint::ui::reveal_switch;
 use crate::label;
 use crate::practice::{Field, Kind, Question};
 use crate::raft::{ReplicaId, ReplicaSet};
+use crate::report::wording::{self, language, selected_language};
 use yew::prelude::*;
 
 /// The accessible name of a picture whose nodes cannot be selected.

@@ -1,11 +1,11 @@
 //! Renders the given facts of a practice problem as static figures, for worksheets and the lecturer's review.
 
-use crate::app::common::view::wording::language;
 use crate::app::places::practice::model::statement::{Exhibit, LogRow, exhibits};
 use crate::app::stage::node_table::ui::table::Table;
 use crate::app::stage::node_table::view::table::NodeTable;
 use crate::practice::Problem;
 use crate::raft::Family;
+use crate::report::wording::language;
 use std::rc::Rc;
 use yew::prelude::*;
 

@@ -1,6 +1,5 @@
 //! The run of the first screen: a client writes, and the visitor crashes and restarts nodes.
 
-use crate::app::common::view::wording::language;
 use crate::app::stage::cluster::model::actions::{ClusterAction, commands};
 use crate::app::stage::cluster::view::badges::Badges;
 use crate::app::stage::cluster::view::ballot::Ballot;
@@ -12,6 +11,7 @@ use crate::app::stage::story::view::scene::SceneSimplifier;
 use crate::label;
 use crate::lesson::story::{Vocabulary, leaders, values_in_log};
 use crate::raft::{ReplicaId, ReplicaSet, Traffic};
+use crate::report::wording::language;
 use crate::scenario::Run;
 use crate::session::Session;
 use crate::sim::{Outcome, client_number};

@@ -51,7 +51,7 @@ pub fn changes_by_topic(family: Family) -> Vec<(&'static str, Vec<&'static str>)
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::app::common::view::wording::rule_change_name;
+    use crate::report::wording::rule_change_name;
 
     #[test]
     fn the_list_opens_with_the_election_rules_and_every_change_has_its_wording() {

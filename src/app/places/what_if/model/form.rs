@@ -172,9 +172,7 @@ impl ExperimentForm {
 
     pub fn to_design(&self) -> Result<Design, InputError> {
         let trials = parse_number(&self.trials, "trials").ok_or_else(|| not_a_number(&self.trials, "trials", 1))?;
-        let mut design = Design::default();
-        design.trials = trials;
-        (design.preset, design.seed) = (self.preset, self.seed);
+        let mut design = Design { trials, preset: self.preset, seed: self.seed, ..Design::default() };
         if self.preset == Preset::CurrentMoment {
             (design.keep_messages, design.keep_timers) = (self.keep_messages, self.keep_timers);
         }

@@ -1,12 +1,12 @@
 use super::form::{ExperimentForm, SettingRow};
 use super::rule_change::RuleChange;
 use crate::app::common::model::worker::{self, Job, Task};
-use crate::app::common::view::counterexample::stored_counterexample;
-use crate::app::panels::why::view::text::rule_change_argument;
 use crate::app::places::what_if::view::wording::error;
 use crate::app::shell::model::worker::work::run_task;
 use crate::experiment::{Measure, Preset, Report, Study, ranked};
 use crate::raft::{Family, Impact, ProtocolSettings, QUORUM, Quorum, Variant};
+use crate::report::counterexample::stored_counterexample;
+use crate::report::why::text::rule_change_argument;
 use crate::scenario::Run;
 use crate::seeds::sample;
 use crate::session::Session;

@@ -2,10 +2,10 @@
 //! cards, grouped by topic.
 
 use crate::app::common::ui::button::{Button, ButtonKind};
-use crate::app::common::view::wording;
 use crate::app::places::what_if::model::catalogue::changes_by_topic;
 use crate::label;
 use crate::raft::{Family, QUORUM};
+use crate::report::wording;
 use yew::prelude::*;
 
 /// The number of cards that a group shows until it is unfolded.

@@ -5,7 +5,6 @@ use crate::app::common::model::worker::Counterexample;
 use crate::app::common::ui::browser;
 use crate::app::common::ui::button::{Button, ButtonKind};
 use crate::app::common::ui::controls::click_handler;
-use crate::app::common::view::wording::{language, rule_change_name};
 use crate::app::panels::why::ui::Causes;
 use crate::app::places::what_if::model::find_violation::{FindViolationMsg, Progress, SearchOptions, ViolationSearch};
 use crate::app::stage::run::model::effect::Effect;
@@ -13,6 +12,7 @@ use crate::app::stage::run::ui::PanelContext;
 use crate::app::stage::saved_runs::model::current::RunsMsg;
 use crate::label;
 use crate::raft::ProtocolSettings;
+use crate::report::wording::{language, rule_change_name};
 use yew::prelude::*;
 
 /// A drop-down list whose options are identified by index.

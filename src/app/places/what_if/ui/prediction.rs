@@ -8,10 +8,7 @@ use super::results::experiment_outcome;
 use crate::app::common::ui::button::{Button, ButtonKind, ButtonSize};
 use crate::app::common::ui::controls::{self, segmented_control};
 use crate::app::common::ui::select::Select;
-use crate::app::common::view::counterexample::counterexample_link;
-use crate::app::common::view::wording::language;
 use crate::app::panels::rules::view::wording as rule_wording;
-use crate::app::panels::why::view::text::rule_change_argument;
 use crate::app::places::what_if::model::rule_change::{NODES_MAX, RuleChange};
 use crate::app::places::what_if::model::state::{Finding, Tab, WhatIf, WhatIfMsg, WorkerActivity};
 use crate::app::stage::run::model::effect::Effect;
@@ -19,6 +16,9 @@ use crate::app::stage::run::ui::PanelContext;
 use crate::app::stage::saved_runs::model::current::RunsMsg;
 use crate::label;
 use crate::raft::{Impact, QUORUM, Quorum};
+use crate::report::counterexample::counterexample_link;
+use crate::report::why::text::rule_change_argument;
+use crate::report::wording::language;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -27,7 +27,7 @@ fn impact_name(impact: Impact) -> String {
         Impact::Safe => label!("what-if-safe"),
         Impact::Slower => label!("what-if-slower"),
         Impact::NoProgress => label!("what-if-no-progress"),
-        _ => label!("what-if-unsafe"),
+        Impact::Unsafe => label!("what-if-unsafe"),
     }
 }
 

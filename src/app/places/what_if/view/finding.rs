@@ -2,10 +2,10 @@
 //! lowest and the highest median.
 
 use super::wording;
-use crate::app::common::view::wording::language;
 use crate::experiment::{Distribution, Ending, Measure, Report, Setting, Summary, SweepInterval, Trial};
 use crate::label;
 use crate::raft::ReplicaId;
+use crate::report::wording::language;
 
 /// Medians within this factor count as the same.
 const SAME_FACTOR: f64 = 1.03;
@@ -99,7 +99,7 @@ pub fn finding(report: &Report, measure: Measure, node_names: &[String]) -> Stri
     let (intervals, settings): (_, Vec<_>) = (report.stretches(), report.settings().collect());
     let opening_sentences = match (report.study().design().sweep, &settings[..]) {
         (Some(sweep), _) if intervals.iter().any(|interval| interval.ending.is_some()) => {
-            let list = crate::app::common::view::wording::join_list(
+            let list = crate::report::wording::join_list(
                 intervals.into_iter().map(|interval| interval_text(interval, node_names)),
             );
             vec![label!("result-sweep", field = wording::swept_parameter(sweep.field), list = list)]

@@ -2,5 +2,4 @@
 
 pub mod chart;
 pub mod finding;
-pub mod needs;
 pub mod wording;

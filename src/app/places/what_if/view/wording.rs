@@ -1,8 +1,8 @@
 //! The translated text of experiments: the names of presets, measures and settings, and formatted numbers and errors.
 
-use crate::app::common::view::wording::{self, language};
 use crate::experiment::{Measure, Preset, PublishedResult, Setting, Share, SweptParameter};
 use crate::label;
+use crate::report::wording::{self, language};
 use crate::scenario::v1::ProtocolName;
 use crate::scenario::{InputError, Run};
 use crate::session::Session;

@@ -9,7 +9,7 @@ use super::{App, unwritten};
 use crate::app::common::model::route::{BEAT, Route, Screen, Subject};
 use crate::app::panels::protocol_view::model::url::selection_parameter;
 use crate::app::stage::election::model::election_fragment;
-use crate::app::stage::saved_runs::model::input::single_run;
+use crate::document::input::single_run;
 use crate::lesson::Stage;
 use crate::session::Session;
 

@@ -2,9 +2,9 @@
 
 use super::{App, PracticePage};
 use crate::app::common::model::route::Screen;
-use crate::app::common::view::wording::{self, PRODUCT};
 use crate::app::places::practice::model::kind_name;
 use crate::label;
+use crate::report::wording::{self, PRODUCT};
 use crate::scenario::plain;
 use crate::session::Session;
 

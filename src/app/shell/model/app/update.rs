@@ -15,8 +15,8 @@ use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::model::places::{NavigationMsg, Place};
 use crate::app::shell::model::shortcuts::{adjacent_lesson, key_message, leads_to_previous_lesson};
 use crate::app::stage::run::model::effect::{Effect, Redraw};
-use crate::app::stage::saved_runs::model::content;
 use crate::app::stage::saved_runs::model::current::RunsMsg;
+use crate::document::content;
 
 impl App {
     /// Handles a message. `narration_words` is the number of words in the narration on screen, which paces playback.

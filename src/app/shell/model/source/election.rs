@@ -7,20 +7,20 @@
 
 use super::interface::{Side, Source};
 use super::run::RunSource;
-use crate::app::common::view::rpc::MessageId;
 use crate::app::panels::protocol_view::model::contents::{Contents, Widths};
 use crate::app::panels::protocol_view::model::workspace::Arrangement;
 use crate::app::stage::callout::view::content::Callout;
 use crate::app::stage::cluster::view::badges::Badges;
 use crate::app::stage::cluster::view::scene::Scene;
 use crate::app::stage::election::view::{election_scene, vocabulary};
-use crate::app::stage::narration::view::summary::Narration;
 use crate::app::stage::run::model::controls::{Controls, PlaybackControls};
 use crate::app::stage::run::model::protocol_view::Pane;
 use crate::app::stage::steps::view::list::{ListedStep, every_step};
 use crate::app::stage::story::view::badges::story_badges;
 use crate::app::stage::story::view::callout::story_callout;
 use crate::app::stage::timeline::view::content::Timeline;
+use crate::report::narration::summary::Narration;
+use crate::report::rpc::MessageId;
 use crate::session::Session;
 
 pub struct ElectionSource<'a> {

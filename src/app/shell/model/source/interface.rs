@@ -1,7 +1,6 @@
 //! [`Source`], through which the regions of the [stage](crate::app::stage) (cluster view, table, narration, timeline
 //! and toolbar) get their content, without knowing whether it comes from a run, the story or an imported log.
 
-use crate::app::common::view::rpc::MessageId;
 use crate::app::panels::protocol_view::model::contents::{Contents, Widths};
 use crate::app::panels::protocol_view::model::workspace::Arrangement;
 use crate::app::stage::callout::view::content::Callout;
@@ -13,7 +12,6 @@ use crate::app::stage::cluster::view::clients::NamedClient;
 use crate::app::stage::cluster::view::request_receipt::RequestReceipt;
 use crate::app::stage::cluster::view::scene::Scene;
 use crate::app::stage::narration::model::caption::Caption;
-use crate::app::stage::narration::view::summary::Narration;
 use crate::app::stage::node_table::view::table::NodeTable;
 use crate::app::stage::run::model::context::RunContext;
 use crate::app::stage::run::model::controls::{Controls, PlaybackControls};
@@ -22,6 +20,8 @@ use crate::app::stage::run::model::protocol_view::Pane;
 use crate::app::stage::steps::view::list::ListedStep;
 use crate::app::stage::timeline::view::content::Timeline;
 use crate::app::stage::toolbar::model::ToolbarContent;
+use crate::report::narration::summary::Narration;
+use crate::report::rpc::MessageId;
 use crate::session::Session;
 
 /// One of the two runs that the stage can show side by side.

@@ -8,11 +8,11 @@ use crate::app::places::check_logs::model::state::ImportedLogs;
 use crate::app::places::check_logs::view::replay;
 use crate::app::stage::cluster::view::badges::Badges;
 use crate::app::stage::cluster::view::scene::Scene;
-use crate::app::stage::narration::view::summary::Narration;
 use crate::app::stage::run::model::context::RunContext;
 use crate::app::stage::run::model::controls::{Controls, PlaybackControls};
 use crate::app::stage::run::model::protocol_view::Pane;
 use crate::app::stage::timeline::view::content::Timeline;
+use crate::report::narration::summary::Narration;
 
 pub struct LogSource<'a> {
     pub log: &'a ImportedLogs,

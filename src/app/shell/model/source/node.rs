@@ -10,7 +10,6 @@ use crate::app::stage::callout::view::content::Callout;
 use crate::app::stage::chapter::model::content::Card;
 use crate::app::stage::cluster::view::badges::Badges;
 use crate::app::stage::cluster::view::scene::Scene;
-use crate::app::stage::narration::view::summary::Narration;
 use crate::app::stage::node_table::view::columns::LogSpace;
 use crate::app::stage::node_table::view::table::NodeTable;
 use crate::app::stage::run::model::controls::{Controls, PlaybackControls};
@@ -21,6 +20,7 @@ use crate::app::stage::viewpoint::model::NodeView;
 use crate::app::stage::viewpoint::view::table::known_table;
 use crate::app::stage::viewpoint::view::text::own_narration;
 use crate::app::stage::viewpoint::view::timeline::{own_leadership, own_steps};
+use crate::report::narration::summary::Narration;
 use crate::session::Session;
 use std::rc::Rc;
 

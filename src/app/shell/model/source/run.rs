@@ -2,7 +2,6 @@
 
 use super::interface::{Side, Source};
 use crate::app::common::view::options::changed_options;
-use crate::app::common::view::rpc::MessageId;
 use crate::app::panels::executor::model::ModeComparison;
 use crate::app::panels::outcomes::model::OutcomeSampling;
 use crate::app::panels::protocol_view::model::contents::{Contents, Widths};
@@ -23,7 +22,6 @@ use crate::app::stage::cluster::view::walls::{clear_old_crosses, finish_lost_arr
 use crate::app::stage::narration::model::caption::{Caption, caption};
 use crate::app::stage::narration::model::differences::{differences, side_headlines};
 use crate::app::stage::narration::model::{idle_time, narrate};
-use crate::app::stage::narration::view::summary::Narration;
 use crate::app::stage::node_table::view::run::{TableOptions, node_table};
 use crate::app::stage::node_table::view::table::NodeTable;
 use crate::app::stage::run::model::comparison::ComparedRun;
@@ -36,6 +34,8 @@ use crate::app::stage::steps::view::shown::ShownSteps;
 use crate::app::stage::timeline::view::content::Timeline;
 use crate::app::stage::toolbar::model::{ToolbarContent, buttons};
 use crate::label;
+use crate::report::narration::summary::Narration;
+use crate::report::rpc::MessageId;
 use crate::session::Session;
 use crate::sim::TraceEventKind;
 use std::rc::Rc;

@@ -7,7 +7,6 @@
 
 use super::interface::{Side, Source};
 use crate::app::common::view::replay::Transition;
-use crate::app::common::view::rpc::MessageId;
 use crate::app::panels::protocol_view::model::contents::{Contents, Widths, run_table};
 use crate::app::panels::protocol_view::model::workspace::Arrangement;
 use crate::app::stage::callout::view::content::Callout;
@@ -16,7 +15,6 @@ use crate::app::stage::cluster::view::badges::Badges;
 use crate::app::stage::cluster::view::carried_entries::CarriedEntriesByMessage;
 use crate::app::stage::cluster::view::clients::NamedClient;
 use crate::app::stage::cluster::view::scene::Scene;
-use crate::app::stage::narration::view::summary::Narration;
 use crate::app::stage::node_table::view::columns::LogSpace;
 use crate::app::stage::node_table::view::table::NodeTable;
 use crate::app::stage::run::model::context::RunContext;
@@ -34,6 +32,8 @@ use crate::app::stage::timeline::view::content::Timeline;
 use crate::lesson::StoryPlace;
 use crate::lesson::challenge::{Check, Tool};
 use crate::lesson::story::{Activity, Bidder, Flaw, Vocabulary};
+use crate::report::narration::summary::Narration;
+use crate::report::rpc::MessageId;
 use crate::session::Session;
 use std::rc::Rc;
 

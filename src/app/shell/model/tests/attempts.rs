@@ -152,7 +152,7 @@ fn a_goal_keeps_its_note_and_its_attempt() {
     for leave_and_return in returns {
         leave_and_return(&mut tab);
         let card = card(tab.page().context(), &tab.page().source().narration().unwrap()).unwrap();
-        assert_eq!((card.note.as_ref(), card.question.is_some()), (Some(&note.text), true));
+        assert_eq!((card.note.as_ref(), card.question.is_some()), (Some(&note.to_owned()), true));
         assert_eq!((tab.url(), &tab.moment()), (link.as_str(), &attempt));
     }
     // *Explore* makes it the user's own run.

@@ -67,7 +67,7 @@ fn a_rejected_candidate_keeps_its_rejections_and_is_told_why() {
     let visit = Visit::new(REJECTED);
     assert_eq!(headline(&visit), "Node 4 cannot win term 2.");
     assert_eq!(
-        crate::reports::headline(session(&visit)).reason.plain(&[]),
+        crate::internal::report::headline(session(&visit)).reason.plain(&[]),
         "Too many voters have more up-to-date logs."
     );
     let badges = &visit.page.source().badges(Side::Main)[3];

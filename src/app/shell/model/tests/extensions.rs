@@ -2,21 +2,21 @@
 
 use crate::app::common::model::test_storage::Origin;
 use crate::app::common::view::message_filter::EventFilter;
-use crate::app::common::view::wording;
 use crate::app::panels::events::view::history::events;
 use crate::app::panels::executor::view::other_mode::Mirror;
-use crate::app::panels::share::view as export;
-use crate::app::places::what_if::view::needs::action_explanations;
 use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::model::tests::Visit;
-use crate::app::stage::narration::view::last_event::describe_last_event;
-use crate::app::stage::narration::view::summary::narration;
 use crate::app::stage::run::model::branch_message::BranchMsg;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::view_state::ViewMsg;
 use crate::app::stage::saved_runs::model::store;
 use crate::lesson::walkthrough::Step;
 use crate::raft::Family;
+use crate::report::export;
+use crate::report::narration::last_event::describe_last_event;
+use crate::report::narration::summary::narration;
+use crate::report::needs::action_explanations;
+use crate::report::wording;
 use crate::scenario::Run;
 use crate::session::Session;
 use crate::setup::{Table, evaluate};
@@ -123,7 +123,7 @@ fn every_event_of_a_run_with_slow_disks_is_listed_and_described() {
         for step in 1..=session.position() {
             session.seek(step);
             assert!(!describe_last_event(&session).is_empty(), "{family:?}, step {step}");
-            for item in crate::app::panels::events::view::pending::pending(&session, 50).0 {
+            for item in crate::report::pending::pending(&session, 50).0 {
                 assert!(!item.text.is_empty(), "{family:?}, step {step}: {item:?}");
                 ends += u32::from(item.text.contains("end of syncing its disk"));
             }

@@ -1,7 +1,6 @@
 //! Steps through elections with the inspector, the toolbar and the timeline.
 
 use super::Visit;
-use crate::app::common::view::flights::triggering_event;
 use crate::app::panels::inspector::model::card::Inspection;
 use crate::app::panels::inspector::view::event::EventStatus;
 use crate::app::shell::model::message::PageMsg;
@@ -13,6 +12,7 @@ use crate::app::stage::run::model::toolbar::{NodeTool, ToolbarMsg};
 use crate::app::stage::run::model::view_state::ViewMsg;
 use crate::lesson::challenge::Tool as Kind;
 use crate::raft::{Family, ReplicaId};
+use crate::report::flights::triggering_event;
 use crate::scenario::Chapter;
 
 impl Visit {

@@ -2,11 +2,11 @@
 
 use super::faulty_runs::settled_run;
 use super::tab::BrowserTab;
-use crate::app::common::view::wording;
 use crate::app::panels::why::model::WhyMsg;
-use crate::app::panels::why::view::remarks::general_reason;
 use crate::app::shell::model::message::PageMsg;
 use crate::raft::{Family, RoleKind};
+use crate::report::why::remarks::general_reason;
+use crate::report::wording;
 use crate::scenario::Run;
 use crate::seeds::seeds;
 use crate::session::Session;

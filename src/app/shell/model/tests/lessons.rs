@@ -2,7 +2,6 @@
 
 use super::Visit;
 use crate::app::common::model::route::{Route, Subject};
-use crate::app::common::view::wording;
 use crate::app::panels::disks::model::DiskOperation;
 use crate::app::places::lessons::model::record::{LessonStatus, StudentRecord};
 use crate::app::shell::model::message::PageMsg;
@@ -20,6 +19,7 @@ use crate::app::stage::toolbar::model::buttons;
 use crate::lesson::challenge::Outcome;
 use crate::lesson::{Lesson, LessonStart, Stage, StudentResponse};
 use crate::raft::{ReplicaId, ReplicaSet};
+use crate::report::wording;
 use crate::scenario::Run;
 use crate::sim::{Command, Durations};
 use std::sync::LazyLock;

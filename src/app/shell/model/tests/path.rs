@@ -189,7 +189,7 @@ fn the_tallies_of_a_joint_configuration_appear_only_with_the_answer() {
 #[test]
 fn the_advice_covers_both_voter_sets_if_neither_has_a_majority() {
     let visit = Visit::at_challenge("joint-consensus");
-    let advice = crate::reports::advice(visit.page.session().unwrap()).unwrap().plain(&[]);
+    let advice = crate::internal::report::advice(visit.page.session().unwrap()).unwrap().plain(&[]);
     assert!(advice.contains("nodes 2, 3, 5"), "{advice}");
 }
 

@@ -46,7 +46,7 @@ fn a_skip_to_two_leaders_says_that_the_old_leader_resigned_first() {
 fn waiting_longer_reaches_a_target_just_beyond_the_limit() {
     for family in Family::ALL {
         let mut session = settled_run(family, 1);
-        let action = Command::Crash { replica: session.leader().unwrap().0, keep_unflushed: false }.into();
+        let action = Command::Crash { replica: session.leader().unwrap().0, keep_unflushed: false };
         session.schedule(Plan { at_us: session.playhead_us() + 2 * MINUTE_US + 1, command: action }).unwrap();
         let mut tab = open(&session);
         for (skip, limit) in [(PlaybackMsg::Until(ELECTION), "60 s"), (PlaybackMsg::KeepWaiting, "120 s")] {

@@ -86,7 +86,7 @@ fn a_write_to_the_minority_is_announced_as_lost() {
     visit.until(Condition::Leaders(2));
     visit.press(&[ToolbarMsg::Use(NodeTool::Write), ToolbarMsg::Pick(far)]);
     visit.steps(60);
-    let statement = crate::reports::headline(visit.session());
+    let statement = crate::internal::report::headline(visit.session());
     assert_eq!(statement.text.plain(&[]), "x = 2 will be lost when the partition heals.");
     assert_eq!(statement.reason.plain(&[]), "The cluster has committed x = 3 at the same index instead.");
     visit.press(&[ToolbarMsg::Heal]);

@@ -7,10 +7,10 @@ use crate::app::stage::chapter::model::content::Verdict;
 use crate::app::stage::playback::model::player::PlaybackMsg;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::lesson_player::LessonMsg;
+use crate::internal::page::{next_events, previews};
 use crate::lesson::StudentResponse;
 use crate::lesson::challenge::is_student_action;
 use crate::raft::Replica;
-use crate::reports::{next_events, previews};
 use crate::sim::Command;
 
 const WATCH: &str = "Let’s see what happens…";

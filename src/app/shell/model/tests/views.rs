@@ -1,18 +1,18 @@
 //! The plain data that the page draws.
 
 use crate::app::common::view::message_filter::{EventFilter, TrafficKinds};
-use crate::app::panels::analysis::view::{Costs, costs};
 use crate::app::panels::events::view::history::events;
 use crate::app::panels::inspector::view::causes::Thread;
-use crate::app::panels::inspector::view::fields;
-use crate::app::panels::share::view::lines;
 use crate::app::stage::cluster::view::layout::SceneLayout;
 use crate::app::stage::cluster::view::placement::StageArea;
 use crate::app::stage::cluster::view::scene::scene;
-use crate::app::stage::narration::view::summary::narration;
 use crate::app::stage::node_table::view::columns::SlotState;
 use crate::app::stage::node_table::view::run::{TableOptions, node_table};
 use crate::raft::{ReplicaId, Verdict};
+use crate::report::costs::{Costs, costs};
+use crate::report::export::lines;
+use crate::report::fields;
+use crate::report::narration::summary::narration;
 use crate::scenario::{Run, Start};
 use crate::session::Session;
 use crate::sim::{Command, Groups, TraceEventKind};

@@ -2,14 +2,14 @@
 //! sends [`Report`]s of its progress and its result to the page.
 
 use crate::app::common::model::worker::{Counterexample, Job, Report, Task};
-use crate::app::common::view::{counterexample, wording};
-use crate::app::panels::state_editor::view::history::captioned_run;
 use crate::app::places::what_if::model::rule_change::RuleChange;
-use crate::app::stage::narration::view::summary::narration;
 use crate::experiment::{self, Design, Study};
 use crate::hunt::{FoundRun, RandomSearch, RunShrinker, SearchCriteria};
 use crate::outcome;
 use crate::raft::{Family, ProtocolSettings, QUORUM, Quorum};
+use crate::report::narration::summary::narration;
+use crate::report::state_table::history::captioned_run;
+use crate::report::{counterexample, wording};
 use crate::scenario::link::LinkError;
 use crate::scenario::{Code, InputError, Run};
 use crate::session::Session;

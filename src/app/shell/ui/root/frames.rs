@@ -5,7 +5,6 @@
 use super::{PanelContent, Root};
 use crate::app::common::ui::bridge::Bridge;
 use crate::app::common::ui::browser;
-use crate::app::common::view::wording::language;
 use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::model::narrated::message_details;
 use crate::app::shell::model::slide::Slide;
@@ -19,6 +18,7 @@ use crate::app::stage::playback::model::player::Pace;
 use crate::app::stage::run::model::effect::Redraw;
 use crate::app::stage::timeline::ui::bar::x_at_time;
 use crate::raft::ReplicaSet;
+use crate::report::wording::language;
 use gloo_render::request_animation_frame;
 use gloo_utils::document;
 use std::rc::Rc;

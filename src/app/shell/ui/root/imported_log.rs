@@ -1,11 +1,11 @@
 //! The page while it shows imported logs: the report, or the replay in the simple or the protocol view.
 
 use super::Root;
-use crate::app::common::view::wording::language;
 use crate::app::places::check_logs::model::state::ImportedLogs;
 use crate::app::places::check_logs::ui::{report, sidebar};
 use crate::app::shell::model::message::PageMsg;
 use crate::app::stage::cluster::ui::drawing::ClusterView;
+use crate::report::wording::language;
 use std::rc::Rc;
 use yew::prelude::*;
 

@@ -1,10 +1,10 @@
 //! Renders *Practice*, one of the top-level sections (*places*) of the app: problems, worksheets and assignments.
 
-use crate::app::common::view::wording::language;
 use crate::app::places::assignments::ui::screen::assignment_page;
 use crate::app::places::practice::ui::screen::{KindSwitch, problem_or_worksheet};
 use crate::app::shell::model::app::{AppMsg, LessonDownload, PlaceStates, PracticePage};
 use crate::label;
+use crate::report::wording::language;
 use yew::prelude::*;
 
 pub fn content(page: &PracticePage, place_states: &PlaceStates, send: &Callback<AppMsg>) -> Html {

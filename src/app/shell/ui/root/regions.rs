@@ -4,7 +4,6 @@
 use super::{PanelContent, Root};
 use crate::app::common::ui::browser;
 use crate::app::common::ui::local_link::local_link_warning;
-use crate::app::common::view::wording::language;
 use crate::app::panels::branches::ui::comparison;
 use crate::app::panels::protocol_view::model::workspace::{Arrangement, fits_workspace, replaces_ring};
 use crate::app::panels::protocol_view::ui::panels::Panels;
@@ -26,6 +25,7 @@ use crate::app::stage::timeline::ui::bar::TimelineBar;
 use crate::app::stage::toolbar::ui::bar::toolbar;
 use crate::app::stage::toolbar::ui::menu::action_menu;
 use crate::app::stage::viewpoint::ui::viewpoint_bar;
+use crate::report::wording::language;
 use crate::scenario::plain;
 use crate::session::Session;
 use std::rc::Rc;

@@ -5,7 +5,6 @@ use crate::app::common::model::route::{Screen, Subject};
 use crate::app::common::ui::browser::{self, Browser};
 use crate::app::common::ui::button::{Button, ButtonKind};
 use crate::app::common::ui::{address, manual};
-use crate::app::common::view::wording::language;
 use crate::app::panels::why;
 use crate::app::places::help::ui::legend::help_page;
 use crate::app::places::lessons::model::record::StudentRecord;
@@ -27,6 +26,7 @@ use crate::app::stage::chapter::ui::show_outline;
 use crate::app::stage::node_table::view::width::TableWidth;
 use crate::app::stage::run::model::view_state::Overlay;
 use crate::app::stage::story::ui::{story_classes, story_regions};
+use crate::report::wording::language;
 use std::rc::Rc;
 use yew::prelude::*;
 

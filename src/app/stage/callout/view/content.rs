@@ -4,12 +4,12 @@
 
 use super::speaker::{Reason, Speaker};
 use super::{commits, elections, logs, lost_log};
-use crate::app::common::view::inputs::SHORT_TEXT_INPUTS_MAX;
 use crate::app::common::view::replay::standard_behaviours;
-use crate::app::common::view::wording::{self, language};
 use crate::decision::{Decision, Outcome, Replay, leader_rejecting_change};
 use crate::label;
 use crate::raft::ReplicaId;
+use crate::report::inputs::SHORT_TEXT_INPUTS_MAX;
+use crate::report::wording::{self, language};
 use crate::session::Session;
 use crate::sim::{HandledInput, Sim};
 

@@ -5,12 +5,12 @@
 
 use super::speaker::{Reason, Speaker, Statement, joint_shortfall};
 use crate::app::common::view::table_parts::VOTE_KEYS;
-use crate::app::common::view::wording;
 use crate::app::stage::cluster::view::scene::node_label;
 use crate::decision::{Decision, Outcome};
 use crate::label;
 use crate::raft::checks::RuleName;
 use crate::raft::{ReplicaId, RoleKind};
+use crate::report::wording;
 use crate::session::Session;
 use crate::sim::{HandledInput, InputSource, notes_of};
 

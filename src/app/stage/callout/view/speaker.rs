@@ -2,12 +2,12 @@
 //! decision. The [`Speaker`] is that node, and its *peer* is the sender of the message that it has handled.
 
 use crate::app::common::view::table_parts::TERM_KEYS;
-use crate::app::common::view::wording;
 use crate::app::stage::cluster::view::scene::node_label;
 use crate::decision::{Compared, Decision};
 use crate::explain::entry_on;
 use crate::label;
 use crate::raft::{ReplicaId, ReplicaSet, Voters};
+use crate::report::wording;
 use crate::session::Session;
 use crate::sim::Sim;
 use crate::text::{Phrases, Terminology};

@@ -4,7 +4,6 @@
 //! question.
 
 use super::content::{BeatText, Button, ButtonStyle, Card};
-use crate::app::common::view::wording::language;
 use crate::app::stage::playback::model::player::PlaybackMsg;
 use crate::app::stage::run::model::context::RunContext;
 use crate::app::stage::run::model::effect::Effect;
@@ -12,6 +11,7 @@ use crate::app::stage::run::model::lesson_player::LessonMsg;
 use crate::app::stage::run::model::passage::Passage;
 use crate::label;
 use crate::lesson::Course;
+use crate::report::wording::language;
 use crate::session::Session;
 use crate::text::Sentence;
 

@@ -3,12 +3,12 @@
 
 use super::content::{Card, Verdict};
 use super::near_miss::near_miss;
-use crate::app::common::view::wording::{self, language};
 use crate::app::stage::steps::view::list::latest_action_or_win;
 use crate::label;
 use crate::lesson::ChallengeWording;
 use crate::lesson::Course;
 use crate::lesson::challenge::{Attempt, Outcome};
+use crate::report::wording::{self, language};
 use crate::session::Session;
 
 /// The remaining actions and time.

@@ -4,12 +4,12 @@
 //! stores an entry (the holders) and another that votes, and finds that the two always overlap.
 
 use super::content::{ButtonStyle, Card};
-use crate::app::common::view::wording;
 use crate::app::stage::cluster::view::bands::Band;
 use crate::label;
 use crate::lesson::Course;
 use crate::lesson::majorities::{Group, MAJORITY};
 use crate::raft::ReplicaSet;
+use crate::report::wording;
 use crate::session::{Condition, Session};
 use crate::text::Sentence;
 

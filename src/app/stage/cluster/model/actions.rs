@@ -1,8 +1,8 @@
 //! The actions on a selected node, message, client or partition, and the commands that they produce.
 
-use crate::app::common::view::flights::duplicate;
 use crate::app::stage::cluster::view::scene::next_value;
 use crate::raft::{MemberChange, ReplicaId, ReplicaSet, SHUTDOWN_TIMEOUT_US, StateMachineRequest};
+use crate::report::flights::duplicate;
 use crate::session::Session;
 use crate::sim::{ClientOptions, Command, EventName, FlightName, Groups, Sim, client_id, client_number};
 
@@ -193,7 +193,7 @@ pub(crate) fn schedulable(session: &Session, command: Command) -> Option<Command
     match command {
         // `place` is the event's node, and `campaign` is the timer that makes that node start an election.
         Command::RunNow { event } if session.sim().campaign(event.place()) == Some(event) => {
-            Some(Command::SetTimeout { replica: event.place(), after_us: 0 }.into())
+            Some(Command::SetTimeout { replica: event.place(), after_us: 0 })
         }
         _ => (!command.names_an_event()).then_some(command),
     }

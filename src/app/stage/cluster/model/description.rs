@@ -2,12 +2,12 @@
 //! it is in its current state.
 
 use super::actions::Selected;
-use crate::app::common::view::flights::find_flight;
-use crate::app::common::view::wording::{self, language};
 use crate::app::stage::cluster::view::scene::client;
 use crate::explain::Question;
 use crate::label;
 use crate::raft::ReplicaSet;
+use crate::report::flights::find_flight;
+use crate::report::wording::{self, language};
 use crate::session::Session;
 use crate::sim::{FlightName, Sim, TraceEvent, TraceEventKind};
 use crate::text::{Sentence, capital};

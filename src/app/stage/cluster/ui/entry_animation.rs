@@ -2,7 +2,6 @@
 
 use super::frames::{STEP_MS, set_attribute, toggle_attribute};
 use crate::app::common::ui::browser;
-use crate::app::common::view::rpc::MessageId;
 use crate::app::stage::cluster::ui::svg::{rounded_rect, text_line};
 use crate::app::stage::cluster::ui::term_colours::term_class;
 use crate::app::stage::cluster::view::arrows::{Arrow, ArrowKey, MarkKind};
@@ -10,6 +9,7 @@ use crate::app::stage::cluster::view::carried_entries::{CarriedEntries, CarriedE
 use crate::app::stage::cluster::view::placement::{Point, TEXT_REM, interpolate};
 use crate::app::stage::cluster::view::shapes::translation;
 use crate::raft::ReplicaId;
+use crate::report::rpc::MessageId;
 use std::rc::Rc;
 use web_sys::Element;
 use yew::prelude::*;

@@ -3,7 +3,6 @@
 
 use super::animation::Motion;
 use crate::app::common::ui::browser;
-use crate::app::common::view::rpc::MessageId;
 use crate::app::stage::cluster::view::arrows::MessageDetails;
 use crate::app::stage::cluster::view::badges::Badges;
 use crate::app::stage::cluster::view::clients::{NamedClient, Receipt};
@@ -11,6 +10,7 @@ use crate::app::stage::cluster::view::layout::SceneLayout;
 use crate::app::stage::cluster::view::placement::StageArea;
 use crate::app::stage::cluster::view::request_receipt::RequestReceipt;
 use crate::app::stage::cluster::view::scene::Scene;
+use crate::report::rpc::MessageId;
 use std::rc::Rc;
 
 #[derive(Clone, Debug, Default)]

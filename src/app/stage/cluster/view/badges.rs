@@ -5,9 +5,9 @@ use super::ballot::Ballot;
 use super::captions::{Caption, LastHeard, membership_caption};
 use super::placement::DETAILED_NODES_MAX;
 use crate::app::common::view::disk_work::work_badge;
-use crate::app::common::view::wording::{self, language};
 use crate::label;
 use crate::raft::{AnyReplica, LocalClock, Replica, ReplicaId, ReplicaSet, RoleKind};
+use crate::report::wording::{self, language};
 use crate::session::Session;
 use crate::sim::Sim;
 

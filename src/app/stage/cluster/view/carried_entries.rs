@@ -2,11 +2,11 @@
 //! animates that box from the sender's log to the receiver's.
 
 use super::placement::DETAILED_NODES_MAX;
-use crate::app::common::view::rpc::{MessageId, carried_entries};
-use crate::app::common::view::wording::{self, language};
 use crate::explain::{entry_on, is_same_entry};
 use crate::label;
 use crate::raft::Payload;
+use crate::report::rpc::{MessageId, carried_entries};
+use crate::report::wording::{self, language};
 use crate::session::Session;
 use std::collections::BTreeMap;
 

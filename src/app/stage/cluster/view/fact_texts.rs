@@ -1,10 +1,10 @@
 //! The words for the [facts](Fact) that a lesson notes beside a node, such as "lease: 4.2 s left".
 
 use super::scene::node_timer;
-use crate::app::common::view::wording;
 use crate::label;
 use crate::lesson::beat::Fact;
 use crate::raft::ReplicaId;
+use crate::report::wording;
 use crate::session::Session;
 use crate::sim::TraceEventKind;
 

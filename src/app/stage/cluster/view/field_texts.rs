@@ -1,10 +1,10 @@
 //! The words for the fields that a lesson shows on a message's label, such as "Do you have index 4, term 6?".
 
 use super::messages::Flight;
-use crate::app::common::view::wording;
 use crate::label;
 use crate::lesson::movement::Field;
 use crate::raft::Value;
+use crate::report::wording;
 use crate::session::Session;
 use crate::sim::NetworkMessage;
 use std::collections::BTreeMap;

@@ -3,9 +3,9 @@
 
 use crate::app::common::view::consistency_check::ConsistencyCheck;
 use crate::app::common::view::message_filter::kind;
-use crate::app::common::view::rpc::{MessageId, MessageNamer, Rpc, accessible_name, carried_entries};
 use crate::label;
 use crate::raft::{AnyKind, MessageSummary, ReplicaId, Traffic, Verdict};
+use crate::report::rpc::{MessageId, MessageNamer, Rpc, accessible_name, carried_entries};
 use crate::session::Session;
 use crate::sim::{Command, FlightName, Placed, TraceEventKind};
 use std::rc::Rc;

@@ -7,7 +7,7 @@ use super::note_place::NotePlace;
 use super::notes::{Note, NoteWriter, Row, row_size};
 use super::placement::{Point, Rect, TEXT_REM, WORDS_RADIUS_MIN_REM};
 use super::scene::{NO_TERM, Node, Scene};
-use crate::app::common::view::wording::term_letter;
+use crate::report::wording::term_letter;
 
 /// The width of a ballot with five voters, in units of its font size.
 const BALLOT_WIDTH: f64 = 6.4;

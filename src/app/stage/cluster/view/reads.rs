@@ -2,10 +2,10 @@
 //! retries* uses the simulated client.
 
 use super::request_receipt::{RequestReceipt, RequestStatus};
-use crate::app::common::view::wording::language;
 use crate::label;
 use crate::milestone::{Milestone, write_committed_before};
 use crate::raft::{ClientResponse, ReplicaId};
+use crate::report::wording::language;
 use crate::session::Session;
 use crate::sim::{ClientOperation, Command, MarkKind, Outcome, Placed, SubmittedRead};
 use crate::text::key_name;

@@ -2,9 +2,9 @@
 //! response that it has received so far.
 
 use super::clients::{NamedClient, Receipt, ReceiptState};
-use crate::app::common::view::wording::language;
 use crate::label;
 use crate::raft::ReplicaId;
+use crate::report::wording::language;
 use crate::sim::{ClientOperation, ClientRequest, Outcome, Property, Sim, client_id};
 
 fn receipt(request: &ClientRequest, sim: &Sim) -> Receipt {

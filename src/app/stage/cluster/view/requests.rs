@@ -7,13 +7,13 @@
 use super::reads;
 use super::request_receipt::{RequestReceipt, RequestStatus};
 use super::scene::{Scene, next_value};
-use crate::app::common::view::changes::SEARCHED_STEPS_MAX;
-use crate::app::common::view::rpc::request_name;
-use crate::app::common::view::wording::language;
 use crate::executor::MICROS_PER_MILLI;
 use crate::label;
 use crate::moves::starts_something;
 use crate::raft::{Payload, RoleKind, StateMachineRequest};
+use crate::report::changes::SEARCHED_STEPS_MAX;
+use crate::report::rpc::request_name;
+use crate::report::wording::language;
 use crate::session::Session;
 use crate::sim::{ClientOperation, ClientOptions, Command, Mark, MarkKind, Placed, Writes, client_id};
 

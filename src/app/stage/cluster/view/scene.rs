@@ -6,9 +6,9 @@
 use super::messages::{Flight, flights};
 use super::partitions::Group;
 use crate::app::common::view::message_filter::TrafficKinds;
-use crate::app::common::view::wording::{self, language};
 use crate::executor::NEVER;
 use crate::raft::{Log, Payload, Replica, ReplicaId, RoleKind, Timer, TimerKind};
+use crate::report::wording::{self, language};
 use crate::session::{Jump, Session};
 use crate::sim::{ClientOperation, Outcome, Sim, client_id};
 use std::rc::Rc;

@@ -114,7 +114,7 @@ fn every_partition_leaves_the_nodes_in_place_and_blocks_exactly_its_links() {
                     match layout.side_letter(one) {
                         Some(letter) => assert_eq!(layout.side_letter(other) == Some(letter), is_together, "{context}"),
                         None => {
-                            assert!(!is_together || crossings(layout.positions[other].centre) % 2 == 0, "{context}")
+                            assert!(!is_together || crossings(layout.positions[other].centre) % 2 == 0, "{context}");
                         }
                     }
                 }

@@ -5,7 +5,9 @@ use super::scene::Scene;
 use crate::label;
 use crate::raft::ReplicaId;
 use crate::session::Session;
-use crate::sim::{Command, EventName, SendOutcome, Sim, TraceEvent, TraceEventKind, client_id, client_number};
+use crate::sim::{
+    Command, EventName, SendOutcome, Sim, TraceEvent, TraceEventKind, client_id, client_number, command_of,
+};
 use std::rc::Rc;
 
 const RECENT_DROP_US: u64 = 500_000;
@@ -83,7 +85,7 @@ pub fn clear_old_crosses(scene: &mut Scene, session: &Session, is_sandbox: bool)
 
 /// Extends the arrows of lost messages to their crosses if the last step was the user's, because no time passes then.
 pub fn finish_lost_arrows(scene: &mut Scene, session: &Session) {
-    if session.last_step().iter().any(|event| matches!(event.kind, TraceEventKind::Command(_))) {
+    if command_of(session.last_step()).is_some() {
         for flight in scene.flights.iter_mut().filter(|flight| flight.lost.is_some()) {
             let (sent_us, _) = flight.flight_us;
             Rc::make_mut(flight).flight_us = (sent_us, session.playhead_us());

@@ -1,15 +1,15 @@
 //! Says how two runs differ: the two sides of a comparison, or a run with other options and its original.
 
 use crate::app::common::view::options::differing_options;
-use crate::app::common::view::wording;
 use crate::app::stage::narration::view::deviations::{RunPair, describe_deviations};
-use crate::app::stage::narration::view::headline::headline;
 use crate::app::stage::run::model::comparison::{ComparedRun, ComparisonTarget};
 use crate::app::stage::run::model::context::RunContext;
 use crate::app::stage::run::model::option_change::OptionChange;
 use crate::app::stage::steps::view::move_names::series_name;
 use crate::label;
 use crate::moves::series_at;
+use crate::report::narration::headline::headline;
+use crate::report::wording;
 use crate::session::Session;
 
 /// The runs that the user is comparing, unless their results would answer an open question.

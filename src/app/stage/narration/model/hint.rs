@@ -1,10 +1,10 @@
 //! The *hint* below the narration's buttons. It is advice for a run that is stuck, or else tells a new user how to go on.
 
 use crate::app::stage::cluster::model::actions::Selected;
-use crate::app::stage::narration::view::advice::advice;
 use crate::app::stage::run::model::context::RunContext;
 use crate::app::stage::run::model::controls::Controls;
 use crate::label;
+use crate::report::narration::advice::advice;
 use crate::session::Session;
 use crate::sim::{Command, EventName};
 use crate::text::Sentence;

@@ -5,21 +5,21 @@ pub mod caption;
 pub mod differences;
 pub mod hint;
 
-use crate::app::common::view::inputs::as_if_scheduled;
-use crate::app::common::view::stops::{idle_duration, last_stop};
-use crate::app::common::view::wording::{describe, language, phrases};
 use crate::app::stage::narration::view::answer::{Answer, answer_lines};
-use crate::app::stage::narration::view::headline::headline;
-use crate::app::stage::narration::view::last_event::{describe_last_event, describe_last_task};
-use crate::app::stage::narration::view::statement::Statement;
-use crate::app::stage::narration::view::summary::{Narration, narration_under};
 use crate::app::stage::playback::model::repeats::RepeatedOutcome;
 use crate::app::stage::run::model::context::RunContext;
 use crate::app::stage::run::model::protocol_view::Pane;
 use crate::app::stage::steps::view::move_names::series_name;
 use crate::moves::series_at;
+use crate::report::inputs::as_if_scheduled;
+use crate::report::narration::headline::headline;
+use crate::report::narration::last_event::{describe_last_event, describe_last_task};
+use crate::report::narration::statement::Statement;
+use crate::report::narration::summary::{Narration, narration_under};
+use crate::report::stops::{idle_duration, last_stop};
+use crate::report::wording::{describe, language, phrases};
 use crate::session::Session;
-use crate::sim::{TraceEventKind, client_number};
+use crate::sim::{TraceEventKind, client_number, command_of};
 use crate::text::Sentence;
 use crate::tr;
 
@@ -61,7 +61,7 @@ fn missed_delivery(session: &Session) -> Option<Sentence> {
     let trace = session.last_step();
     let delivery =
         trace.iter().find(|event| matches!(event.kind, TraceEventKind::Delivered { is_wasted: true, .. }))?;
-    let is_by_hand = trace.iter().any(|event| matches!(event.kind, TraceEventKind::Command(_)));
+    let is_by_hand = command_of(trace).is_some();
     let is_down = session.sim().ids().any(|id| id == delivery.replica && session.sim().replica(id).is_none());
     (is_by_hand && is_down).then(|| tr!("inspector-missed", node = language().who(delivery.replica)).capital())
 }

@@ -2,16 +2,16 @@
 //! [ending](crate::app::stage::run::model::ending::Ending). It says how the run has ended, and lists the results since
 //! the question.
 
-use super::brief::brief;
-use super::write_names::linked_entry;
-use super::{leadership, writes};
-use crate::app::common::view::changes::change_at;
-use crate::app::common::view::entry_names::list_writes;
-use crate::app::common::view::wording::{self, language};
 use crate::app::stage::steps::view::result_names::{Span, result_names};
 use crate::explain::{Change, holders};
 use crate::label;
 use crate::milestone::{LogEntry, Milestone, summarise, undecided_writes};
+use crate::report::changes::change_at;
+use crate::report::entry_names::list_writes;
+use crate::report::narration::brief::brief;
+use crate::report::narration::write_names::linked_entry;
+use crate::report::narration::{leadership, writes};
+use crate::report::wording::{self, language};
 use crate::session::Session;
 use crate::text::Sentence;
 use crate::tr;

@@ -1,11 +1,11 @@
 //! Says how a [rerun](crate::moves::Rerun) under another protocol or option goes differently from its original.
 
-use crate::app::common::view::entry_names::{read_result, write_text};
-use crate::app::common::view::wording::{self, language, phrases};
 use crate::app::stage::steps::view::move_names::series_name;
 use crate::executor::MICROS_PER_MILLI;
 use crate::moves::{Deviation, DeviationKind, Difference, Failure, Hindrance, Series};
 use crate::raft::{ClientResponse, RefusedRequest, ReplicaId, RequestError};
+use crate::report::entry_names::{read_result, write_text};
+use crate::report::wording::{self, language, phrases};
 use crate::session::Session;
 use crate::text::Sentence;
 use crate::{label, tr};

@@ -5,11 +5,11 @@
 use super::columns::{Logs, Slot, SlotState};
 use super::variables::format_contents;
 use crate::app::common::view::table_parts::Withheld;
-use crate::app::common::view::wording::{self, language};
 use crate::explain::{committed_entry, entry_on, is_same_entry, stored_log};
 use crate::label;
 use crate::milestone::is_retry;
 use crate::raft::{Entry, Log, Payload, Replica, ReplicaId, ReplicaSet};
+use crate::report::wording::{self, language};
 use crate::session::Session;
 
 /// How far back a related entry is looked for, to name a configuration or a repeated command.

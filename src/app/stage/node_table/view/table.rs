@@ -8,8 +8,8 @@ use super::columns::{
 use super::priority::bring_into_view;
 use super::variables::{ABSENT, StateCell, Variable, fits_change};
 use crate::app::common::view::table_parts::{TERM_KEYS, VOTE_KEYS};
-use crate::app::common::view::wording::term_prefix;
 use crate::raft::ReplicaId;
+use crate::report::wording::term_prefix;
 use crate::text::Terminology;
 use std::rc::Rc;
 

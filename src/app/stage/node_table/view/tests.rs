@@ -220,7 +220,7 @@ fn a_consistency_check_marks_two_entries_and_states_their_terms() {
             .collect();
         let Some(note) = table.notes.first() else { return assert!(marked.is_empty(), "{context}") };
         let [(one, offset), (other, same)] = marked[..] else { panic!("{context}: {marked:?}") };
-        let terminology = crate::app::common::view::wording::words(session);
+        let terminology = crate::report::wording::words(session);
         assert!(offset == same && note.contains(&format!(" {}:", offset + terminology.first)), "{context}: {note}");
         let terms = [one, other].map(|id| {
             let log = log(session.sim(), id);

@@ -2,11 +2,11 @@
 //! and protocol variables. They have the names that Figure 2 of the Raft paper or Kafka uses.
 
 use crate::app::common::view::table_parts::{TERM_KEYS, VOTE_KEYS};
-use crate::app::common::view::values::format_value;
-use crate::app::common::view::wording::{self, language};
 use crate::app::stage::cluster::view::captions::{Caption, membership_caption};
 use crate::label;
 use crate::raft::{Family, Payload, PeerView, Replica, ReplicaId, ReplicaSet, RoleKind, Value};
+use crate::report::values::format_value;
+use crate::report::wording::{self, language};
 use crate::session::Session;
 use crate::sim::Sim;
 

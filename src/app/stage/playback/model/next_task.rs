@@ -3,9 +3,9 @@
 
 use crate::app::common::view::disk_work::format_duration;
 use crate::app::common::view::halt::halt_reason;
-use crate::app::common::view::wording;
 use crate::label;
 use crate::raft::ReplicaId;
+use crate::report::wording;
 use crate::session::Session;
 use crate::sim::{Digests, TraceEventKind};
 

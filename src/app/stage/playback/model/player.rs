@@ -14,7 +14,6 @@ use super::skip::{Skip, Target};
 use super::speed::{TICK_MAX_MS, adaptive_speed, change_pause_ms, reading_ms, reading_ms_for_words, to_f64};
 use super::stepping::{step_back, step_back_over_repeats, step_forward, step_over_repeats};
 use super::watching::Watching;
-use crate::app::common::view::changes::change_at;
 use crate::app::common::view::observation::{is_event_of, previous_event_position};
 use crate::app::stage::cluster::view::scene::Scene;
 use crate::decision::Decision;
@@ -23,6 +22,7 @@ use crate::explain::Change;
 use crate::moves::series_of;
 use crate::raft::ReplicaId;
 use crate::raft::checks::ProtocolRule;
+use crate::report::changes::change_at;
 use crate::session::{Condition, Edit, Jump, Session};
 use crate::text::Notice;
 

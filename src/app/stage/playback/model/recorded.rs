@@ -2,8 +2,8 @@
 //! messages travel as they did under *Deliver all*, and every other move stays long enough to be read.
 
 use super::round::{REST_MS, TRAVEL_MS};
-use crate::app::common::view::flights::message_of;
 use crate::moves::{Series, SeriesKind, is_forced_timeout, recorded_wave_length};
+use crate::report::flights::message_of;
 use crate::session::Session;
 use crate::sim::{Command, FlightName, Placed};
 
@@ -44,9 +44,9 @@ pub(super) fn actions_ahead(session: &Session, end: u64) -> &[Placed] {
 }
 
 /// Whether an action only arranges a state or its timers, so that there is nothing to watch.
-pub const fn is_setup(action: Command) -> bool {
+pub const fn is_setup(command: Command) -> bool {
     use Command::{AddClient, Edit, NumberEntries, PushBack, SetTimeout};
-    matches!(action, Edit { .. } | NumberEntries | AddClient { .. } | SetTimeout { .. } | PushBack { .. })
+    matches!(command, Edit { .. } | NumberEntries | AddClient { .. } | SetTimeout { .. } | PushBack { .. })
 }
 
 impl RecordedMove {

@@ -3,12 +3,12 @@
 //!
 //! A granted vote is never part of a series, because each one binds its voter and so changes the picture.
 
-use crate::app::common::view::changes::{SEARCHED_STEPS_MAX, change_at};
 use crate::explain::Change;
 use crate::milestone::Milestone;
 use crate::raft::{Ballot, ReplicaId, RoleKind, Verdict};
+use crate::report::changes::{SEARCHED_STEPS_MAX, change_at};
 use crate::session::Session;
-use crate::sim::{TraceEvent, TraceEventKind};
+use crate::sim::{TraceEvent, TraceEventKind, command_of};
 
 /// The outcome that consecutive events share.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -42,7 +42,7 @@ impl RepeatedOutcome {
             .filter_map(|event| if let TraceEventKind::Note(note) = event.kind { Some(note) } else { None });
         let is_pre_vote = notes.clone().any(|note| note.is_pre_vote());
         let mut role_changes = notes.clone().filter_map(|note| note.role_change());
-        let is_user_command = trace.iter().any(|event| matches!(event.kind, TraceEventKind::Command(_)));
+        let is_user_command = command_of(trace).is_some();
         let ends_candidacy = role_changes.clone().any(|change| change.from == Some(RoleKind::Candidate));
         match change {
             _ if is_user_command || ends_candidacy => None,

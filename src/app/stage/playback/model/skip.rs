@@ -5,10 +5,10 @@
 
 use super::obstacle::{Obstacle, can_waiting_help};
 use super::stepping::SEARCH_STEPS_PER_FRAME;
-use crate::app::common::view::wording;
 use crate::executor::NEVER;
 use crate::milestone::Milestone;
 use crate::raft::checks::{ProtocolRule, record};
+use crate::report::wording;
 use crate::session::{Condition, Jump, Session};
 use crate::text::Notice;
 use crate::tr;

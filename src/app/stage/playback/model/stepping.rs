@@ -1,13 +1,13 @@
 //! Implements *Step* and *Back*. They pass over routine events such as most heartbeats, and stop
-//! [where something is learned](crate::app::common::view::stops), or at a notable [decision](crate::decision::Decision).
+//! [where something is learned](crate::report::stops), or at a notable [decision](crate::decision::Decision).
 
 use super::repeats::RepeatedOutcome;
-use crate::app::common::view::changes::SEARCHED_STEPS_MAX;
 use crate::app::common::view::observation::is_event_of;
-use crate::app::common::view::stops::{is_stop, last_stop};
 use crate::app::stage::callout::view::commits::deserves_stop;
 use crate::decision::Decision;
 use crate::raft::ReplicaId;
+use crate::report::changes::SEARCHED_STEPS_MAX;
+use crate::report::stops::{is_stop, last_stop};
 use crate::session::Session;
 
 /// The most events that are simulated in one animation frame, so that the page stays responsive.

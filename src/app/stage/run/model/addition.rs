@@ -5,11 +5,11 @@
 //! is hidden until it starts. A run that has no such node is first replayed with one.
 
 use super::membership::Membership;
-use crate::app::common::view::wording;
 use crate::explain::stall::{Cause, without_quorum};
 use crate::label;
 use crate::moves::side_effects::catch_up;
 use crate::raft::{MemberChange, REPLICAS_MAX, ReplicaSet};
+use crate::report::wording;
 use crate::requests::{Request, open_requests};
 use crate::session::{ActError, Session};
 

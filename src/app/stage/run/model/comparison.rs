@@ -6,11 +6,11 @@
 use super::compared_link::branch_value;
 use crate::app::common::model::route::COMPARED_PROTOCOL;
 use crate::app::common::view::options::with_protocol;
-use crate::app::common::view::wording::{language, words};
 use crate::app::stage::cluster::view::scene::{Scene, scene};
 use crate::executor::NEVER;
 use crate::moves::{Deviation, Rerun};
 use crate::raft::{ReplicaId, ReplicaSet};
+use crate::report::wording::{language, words};
 use crate::scenario::Run;
 use crate::session::Session;
 use crate::sim::Command;

@@ -119,7 +119,7 @@ pub enum Effect {
 
 impl Effect {
     pub fn perform(actions: impl IntoIterator<Item = Command>) -> Self {
-        Self::Perform(actions.into_iter().map(Into::into).collect())
+        Self::Perform(actions.into_iter().collect())
     }
 
     /// Shows a notice that says why an edit, for example of a walkthrough, was rejected.

@@ -5,7 +5,6 @@
 use super::context::RunContext;
 use super::protocol_view::Pane;
 use super::rhythm::Pacing;
-use crate::app::common::view::flights::find_flight;
 use crate::app::common::view::table_parts::Withheld;
 use crate::app::stage::cluster::model::actions::Selected;
 use crate::app::stage::cluster::view::arrows::labels::Attention;
@@ -14,6 +13,7 @@ use crate::app::stage::cluster::view::lesson_notes::add_lesson_notes;
 use crate::lesson::beat::Beat;
 use crate::lesson::{Course, Stage};
 use crate::raft::ReplicaId;
+use crate::report::flights::find_flight;
 use crate::session::Session;
 use crate::sim::{Command, EventName, FlightName, TraceEventKind};
 

@@ -1,9 +1,9 @@
 //! The instruction for a goal that a shared link sets its recipient, such as electing a certain node. A goal is played
 //! like a lesson's task, but has no solution to show.
 
-use crate::app::common::view::wording::{self, language};
 use crate::label;
 use crate::raft::ReplicaId;
+use crate::report::wording::{self, language};
 use crate::session::{Condition, Session};
 
 /// A link can set only the conditions in [`crate::lesson::goal`], so the variant identifies the goal. For example,

@@ -3,13 +3,13 @@
 //! [challenge](crate::lesson::challenge::Challenge) forbids.
 
 use super::offer::Offer;
-use crate::app::common::view::flights::{duplicate, find_flight};
-use crate::app::common::view::wording::{self, language};
 use crate::app::stage::cluster::model::actions::{ClusterAction, Selected};
 use crate::app::stage::cluster::model::description::partition_sides;
 use crate::app::stage::cluster::view::scene::client;
 use crate::label;
 use crate::raft::{Replica, ReplicaId, ReplicaSet, RoleKind};
+use crate::report::flights::{duplicate, find_flight};
+use crate::report::wording::{self, language};
 use crate::session::Session;
 use crate::sim::{FlightName, Sim, Writes};
 

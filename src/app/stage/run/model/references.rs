@@ -154,10 +154,10 @@ impl RunContext<'_> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::app::common::view::wording;
     use crate::app::stage::node_table::view::run::{TableOptions, node_table};
     use crate::app::stage::node_table::view::table::CellMark;
     use crate::lesson::{Chapter, Lesson};
+    use crate::report::wording;
 
     fn lessons() -> Vec<Lesson> {
         let read = |path: &str| std::fs::read_to_string(path).unwrap();
@@ -206,8 +206,7 @@ mod tests {
         assert!(!rules.is_empty());
         for rule in rules {
             assert!(
-                crate::app::common::view::counterexample::stored_counterexample(crate::raft::Family::PAPER, rule)
-                    .is_some(),
+                crate::report::counterexample::stored_counterexample(crate::raft::Family::PAPER, rule).is_some(),
                 "{rule}"
             );
         }

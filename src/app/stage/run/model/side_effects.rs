@@ -33,7 +33,7 @@ impl RunContext<'_> {
                 if session.sim().clients().is_empty()
                     && (options.writes != Writes::Set || client(session, 0).is_some()) =>
             {
-                actions.insert(0, Command::AddClient { options: ClientOptions::default() }.into());
+                actions.insert(0, Command::AddClient { options: ClientOptions::default() });
             }
             _ => {}
         }

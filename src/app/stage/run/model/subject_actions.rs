@@ -50,8 +50,7 @@ fn sandbox_actions(sim: &Sim, subject: Selected) -> Option<Offer<Vec<Command>>> 
 impl RunContext<'_> {
     /// Whether an open challenge, if there is one, allows all of these commands.
     pub(crate) fn allows(&self, commands: &[Command]) -> bool {
-        self.challenge_attempt()
-            .is_none_or(|attempt| commands.iter().all(|&command| attempt.challenge.allows(command.into())))
+        self.challenge_attempt().is_none_or(|attempt| commands.iter().all(|&command| attempt.challenge.allows(command)))
     }
 
     /// The commands of an action. `client` is the one that reads or writes.

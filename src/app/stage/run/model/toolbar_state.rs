@@ -5,13 +5,13 @@ use super::addition;
 use super::context::RunContext;
 use super::membership::Membership;
 use super::toolbar::{NodeTool, ToolbarMsg};
-use crate::app::common::view::wording;
 use crate::app::stage::playback::model::bulk::Bulk;
 use crate::explain::is_running;
 use crate::label;
 use crate::lesson::challenge::Tool;
 use crate::lesson::story::leaders;
 use crate::raft::{ReplicaId, ReplicaSet};
+use crate::report::wording;
 use crate::session::Session;
 
 impl RunContext<'_> {

@@ -4,10 +4,10 @@
 use super::ending::Ending;
 use super::live_question::LiveQuestion;
 use crate::app::common::model::route::Screen;
-use crate::app::common::view::flights::message_of;
 use crate::app::common::view::message_filter::{EventFilter, TrafficKinds};
 use crate::app::stage::cluster::model::actions::Selected;
 use crate::raft::ReplicaId;
+use crate::report::flights::message_of;
 use crate::sim::EventName;
 use crate::text::GlossaryTerm;
 

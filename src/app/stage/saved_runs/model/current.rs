@@ -5,10 +5,11 @@
 //! is a *guest*: it is saved only once the user edits it. Each saved run has its own entry in the [`store`].
 
 use super::opening::{Progress, Replay};
+use super::store;
 use super::store::{EncodedRun, SaveState, SavedRun};
-use super::{input, store};
 use crate::app::common::model::environment::PageEnvironment;
 use crate::app::common::model::route::Route;
+use crate::document::input;
 use crate::scenario::Run;
 use crate::scenario::link::LinkError;
 use crate::session::{SavedBranch, Session};

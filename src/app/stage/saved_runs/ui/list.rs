@@ -4,11 +4,11 @@ use crate::app::common::model::files::file_name;
 use crate::app::common::ui::bridge::download;
 use crate::app::common::ui::browser::{self, Browser};
 use crate::app::common::ui::button::{Button, ButtonKind, ButtonSize};
-use crate::app::common::view::wording::language;
 use crate::app::stage::playback::model::speed::to_f64;
 use crate::app::stage::saved_runs::model::current::RunsMsg;
 use crate::app::stage::saved_runs::model::store::{self, SavedRun};
 use crate::label;
+use crate::report::wording::language;
 use crate::scenario::plain;
 use yew::prelude::*;
 

@@ -1,10 +1,10 @@
 //! The progress of opening a run, or the reason why its link is invalid.
 
 use crate::app::common::ui::button::{Button, ButtonKind};
-use crate::app::common::view::wording::language;
 use crate::app::stage::saved_runs::model::current::RunsMsg;
 use crate::app::stage::saved_runs::model::opening::Progress;
 use crate::label;
+use crate::report::wording::language;
 use crate::scenario::Run;
 use crate::scenario::link::LinkError;
 use yew::prelude::*;

@@ -2,12 +2,12 @@
 //! are replayed.
 
 use super::writes::Rejection;
-use crate::app::common::view::entry_names::listed_name;
-use crate::app::common::view::flights::{find_flight, message_of, triggering_event};
-use crate::app::common::view::rpc::{carried_entries, checked_offset};
 use crate::app::stage::cluster::view::walls::Wall;
 use crate::lesson::story::leaders;
 use crate::milestone::{LogEntry, is_retry};
+use crate::report::entry_names::listed_name;
+use crate::report::flights::{find_flight, message_of, triggering_event};
+use crate::report::rpc::{carried_entries, checked_offset};
 use crate::session::Session;
 use crate::sim::{Command, Sim, TraceEvent, TraceEventKind};
 use std::collections::BTreeMap;

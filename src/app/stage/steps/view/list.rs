@@ -6,9 +6,9 @@
 use super::deliveries::{Delivery, deliveries};
 use super::names::{StepContents, joined, name_of_action, name_of_win, step_names};
 use super::writes::Rejection;
-use crate::app::common::view::changes::{SEARCHED_STEPS_MAX, change_at};
-use crate::app::common::view::rpc::MessageNamer;
 use crate::raft::RoleKind;
+use crate::report::changes::{SEARCHED_STEPS_MAX, change_at};
+use crate::report::rpc::MessageNamer;
 use crate::session::Session;
 use crate::sim::{Command, EventName, MarkKind, Placed, TraceEvent};
 use std::collections::{BTreeMap, BTreeSet};

@@ -1,9 +1,9 @@
 //! Names a [move](crate::moves) by its actions, for the list of steps, the timeline and the recap of a question.
 
 use super::names::{client_timer_name, name_of_action};
-use crate::app::common::view::wording::{self, language, phrases};
 use crate::moves::{Series, is_forced_timeout};
 use crate::raft::{ReplicaSet, TaskKind};
+use crate::report::wording::{self, language, phrases};
 use crate::session::Session;
 use crate::sim::{Command, EventName, Groups, client_number};
 use crate::text::Sentence;
@@ -21,7 +21,7 @@ fn cut_off_side(session: &Session, groups: Groups) -> Option<Sentence> {
 fn early_event_name(event: EventName) -> Sentence {
     let node = language().who(event.place());
     match event {
-        _ if is_forced_timeout(Command::RunNow { event }.into()) => tr!("step-times-out", node = node),
+        _ if is_forced_timeout(Command::RunNow { event }) => tr!("step-times-out", node = node),
         EventName::Delivery { from, .. } => tr!("step-delivered", node = node, other = language().who(from)),
         EventName::Timer { timer, .. } => {
             tr!("step-timer", node = node, name = language().task(TaskKind::Timer(timer)))

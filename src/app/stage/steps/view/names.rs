@@ -4,14 +4,14 @@
 use super::deliveries::Delivery;
 use super::result_names::{Span, control_entry_names, result_names};
 use super::writes::{self, Rejection};
-use crate::app::common::view::entry_names::message_name;
-use crate::app::common::view::flights::triggering_event;
-use crate::app::common::view::inputs::{SHORT_TEXT_INPUTS_MAX, is_notable, told_inputs};
-use crate::app::common::view::rpc::MessageNamer;
-use crate::app::common::view::wording::{self, language};
 use crate::explain::{Change, change};
 use crate::milestone::{DefeatCause, Milestone};
 use crate::raft::{MemberChange, NoteCategory, ReplicaId, RoleKind, StateMachineRequest, TaskKind, Traffic, Verdict};
+use crate::report::entry_names::message_name;
+use crate::report::flights::triggering_event;
+use crate::report::inputs::{SHORT_TEXT_INPUTS_MAX, is_notable, told_inputs};
+use crate::report::rpc::MessageNamer;
+use crate::report::wording::{self, language};
 use crate::session::{LostHeartbeat, Session};
 use crate::sim::{
     ClientTimer, Command, DiskNote, EventName, Input, InputSource, TraceEvent, TraceEventKind, WorkKind, client_id,
@@ -204,8 +204,8 @@ fn queued_input_name(input: &Input) -> Option<Sentence> {
     }))
 }
 
-fn membership_request(session: &Session, action: Command) -> Option<Sentence> {
-    let Command::ChangeMembers { replica, change, nodes } = action else { return None };
+fn membership_request(session: &Session, command: Command) -> Option<Sentence> {
+    let Command::ChangeMembers { replica, change, nodes } = command else { return None };
     let label_id = match change {
         MemberChange::Add => "step-add-voters",
         MemberChange::Remove => "step-remove-members",
@@ -215,22 +215,22 @@ fn membership_request(session: &Session, action: Command) -> Option<Sentence> {
     Some(tr!(label_id, node = language().who(replica), members = wording::phrases(session).nodes(nodes)))
 }
 
-fn action_name(session: &Session, action: Command) -> Option<Sentence> {
+fn action_name(session: &Session, command: Command) -> Option<Sentence> {
     // The same command starts a node that has been added.
-    if let Command::Restart { replica, is_wiped: false } = action
+    if let Command::Restart { replica, is_wiped: false } = command
         && replica.0 < session.base().replicas
     {
         return Some(sentence(("step-restarts", replica, replica)));
     }
-    writes::direct_write(action)
-        .or_else(|| writes::client_write(session, action))
-        .or_else(|| membership_request(session, action))
-        .or_else(|| command_template(action).map(sentence))
+    writes::direct_write(command)
+        .or_else(|| writes::client_write(session, command))
+        .or_else(|| membership_request(session, command))
+        .or_else(|| command_template(command).map(sentence))
 }
 
 fn action_of(input: &Input) -> Option<Command> {
     input.events.iter().find_map(|event| match event.kind {
-        TraceEventKind::Command(command) => Some(command.into()),
+        TraceEventKind::Command(command) => Some(command),
         _ => None,
     })
 }
@@ -354,8 +354,8 @@ pub(crate) fn step_names(
 }
 
 /// The name of an action, without its trace. `None` if it only ran an event early.
-pub(super) fn name_of_action(session: &Session, action: Command) -> Option<String> {
-    Some(wording::plain(session, &action_name(session, action)?.capital()))
+pub(super) fn name_of_action(session: &Session, command: Command) -> Option<String> {
+    Some(wording::plain(session, &action_name(session, command)?.capital()))
 }
 
 pub(super) fn name_of_win(session: &Session, leader: ReplicaId) -> String {

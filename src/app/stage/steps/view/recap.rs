@@ -3,9 +3,9 @@
 
 use super::move_names::series_name;
 use super::result_names::win_name;
-use crate::app::common::view::wording;
 use crate::moves::{Series, is_forced_timeout, series_of};
 use crate::raft::{ReplicaId, RoleKind};
+use crate::report::wording;
 use crate::session::Session;
 use crate::sim::{Command, MarkKind};
 use std::collections::BTreeMap;

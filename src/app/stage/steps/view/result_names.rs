@@ -1,12 +1,12 @@
 //! Names [milestones](crate::milestone) in a few words, for the list of steps, the timeline and the answer to a question.
 
-use crate::app::common::view::entry_names::{control_entry_name, list_writes, read_result};
-use crate::app::common::view::refusals::refusal_name;
-use crate::app::common::view::rpc::request_name;
-use crate::app::common::view::wording::{self, language, phrases};
 use crate::label;
 use crate::milestone::{Campaign, DefeatCause, LogEntry, Milestone, Read, Reconfiguration, StepDownReason};
 use crate::raft::{ReadWait, ReplicaId, ReplicaSet};
+use crate::report::entry_names::{control_entry_name, list_writes, read_result};
+use crate::report::refusals::refusal_name;
+use crate::report::rpc::request_name;
+use crate::report::wording::{self, language, phrases};
 use crate::session::Session;
 use crate::sim::Property;
 use crate::text::Sentence;

@@ -1,7 +1,7 @@
 //! Keeps a step in the list once it has been shown, even if it was routine or its trace is no longer retained.
 
 use super::list::{ListedStep, Names, StepFilter, extend_list};
-use crate::app::common::view::wording::language;
+use crate::report::wording::language;
 use crate::session::Session;
 use crate::sim::Placed;
 use std::cell::RefCell;

@@ -1,26 +1,26 @@
 //! Names the steps in which a write is sent or rejected. What becomes of it is [a result](super::result_names).
 
-use crate::app::common::view::entry_names::list;
-use crate::app::common::view::wording::language;
 use crate::raft::{NoteCategory, ReplicaId, Verdict};
+use crate::report::entry_names::list;
+use crate::report::wording::language;
 use crate::session::Session;
 use crate::sim::{Command, TraceEvent, TraceEventKind, Writes, notes_of};
 use crate::text::Sentence;
 use crate::tr;
 
-pub(super) fn direct_write(action: Command) -> Option<Sentence> {
-    let Command::Append { replica, key, value, count } = action else { return None };
+pub(super) fn direct_write(command: Command) -> Option<Sentence> {
+    let Command::Append { replica, key, value, count } = command else { return None };
     let writes: Vec<_> = (0..count).map(|index| language().write(key, value.wrapping_add(index.into()))).collect();
     Some(tr!("step-direct-write", node = language().who(replica), writes = list(&writes)?))
 }
 
 /// The one value that an action writes. `None` for a client that increments, because its request is no value.
-pub(super) fn written_value(session: &Session, action: Command) -> Option<String> {
-    let mut kinds_of_write = session.actions().iter().filter_map(|action| match action.command {
+pub(super) fn written_value(session: &Session, command: Command) -> Option<String> {
+    let mut kinds_of_write = session.actions().iter().filter_map(|command| match command.command {
         Command::AddClient { options } => Some(options.writes),
         _ => None,
     });
-    match action {
+    match command {
         Command::Append { key, value, count: 1, .. } => Some(language().write(key, value)),
         Command::ClientRequest { client, key, value } if kinds_of_write.nth(client.into())? == Writes::Set => {
             Some(language().write(key, value))
@@ -29,9 +29,9 @@ pub(super) fn written_value(session: &Session, action: Command) -> Option<String
     }
 }
 
-pub(super) fn client_write(session: &Session, action: Command) -> Option<Sentence> {
-    let Command::ClientRequest { .. } = action else { return None };
-    Some(tr!("step-client-write", write = written_value(session, action)?))
+pub(super) fn client_write(session: &Session, command: Command) -> Option<Sentence> {
+    let Command::ClientRequest { .. } = command else { return None };
+    Some(tr!("step-client-write", write = written_value(session, command)?))
 }
 
 /// A node has rejected a leader's request.

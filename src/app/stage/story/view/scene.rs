@@ -3,14 +3,14 @@
 //! first, a leader is a "primary", AppendEntries is a "copy", and there are no terms.
 
 use super::names::{node_name, price};
-use crate::app::common::view::rpc::carried_entries;
-use crate::app::common::view::wording::language;
 use crate::app::stage::cluster::view::carried_entries::CarriedEntriesByMessage;
 use crate::app::stage::cluster::view::messages::{Flight, MessageStyle};
 use crate::app::stage::cluster::view::scene::{NO_TERM, Node, Scene};
 use crate::label;
 use crate::lesson::story::{Flaw, Vocabulary};
 use crate::raft::{Payload, ReplicaId, RoleKind, Traffic};
+use crate::report::rpc::carried_entries;
+use crate::report::wording::language;
 use crate::session::Session;
 use crate::sim::client_number;
 use std::rc::Rc;

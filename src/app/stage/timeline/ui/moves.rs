@@ -21,15 +21,15 @@ const SHAPE_WIDTH: f64 = 8.0;
 const FONT_SIZE: f64 = 12.0;
 
 /// The CSS class and the shape of a move. `None` if a tick is enough.
-pub(super) const fn symbol(action: Command) -> Option<(&'static str, &'static str)> {
-    Some(match action {
+pub(super) const fn symbol(command: Command) -> Option<(&'static str, &'static str)> {
+    Some(match command {
         Command::Append { .. } | Command::ClientRequest { .. } => ("move-write", ENTRY),
         Command::Partition { .. } | Command::SetCut { is_cut: true, .. } => ("move-wall", WALL),
         Command::Crash { .. } | Command::Shutdown { .. } => ("move-crash", CROSS),
         Command::Restart { .. } | Command::Resume { .. } | Command::Heal | Command::SetCut { .. } => {
             ("move-repair", PLUS)
         }
-        _ if action.is_fault() => ("move-fault", FLAG),
+        _ if command.is_fault() => ("move-fault", FLAG),
         _ => return None,
     })
 }

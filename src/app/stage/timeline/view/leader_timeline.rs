@@ -1,9 +1,10 @@
 //! The data of the timeline: periods of leadership, elections and manual actions.
 
 use super::scale::Scale;
-use crate::app::common::view::wording;
 use crate::executor::NEVER;
 use crate::raft::{ReplicaId, RoleKind};
+use crate::report::costs::leadership_end_us;
+use crate::report::wording;
 use crate::session::Session;
 use crate::sim::{Mark, MarkKind};
 use std::borrow::Cow;
@@ -62,16 +63,11 @@ impl LeaderTimeline {
     /// reaches to `end_us`.
     pub(crate) fn of_marks(session: &Session, marks: &[Mark], end_us: u64) -> Self {
         let (phrases, mut timeline) = (wording::phrases(session), Self::default());
-        let leadership_end_us = |index: usize, node: ReplicaId| {
-            let ends_leadership = |kind: MarkKind| matches!(kind, MarkKind::Became { .. } | MarkKind::Stopped);
-            let ending_mark = marks[index + 1..].iter().find(|mark| mark.replica == node && ends_leadership(mark.kind));
-            ending_mark.map_or(end_us, |mark| mark.at_us)
-        };
         for (index, mark) in marks.iter().enumerate() {
             match mark.kind {
                 MarkKind::Became { role: RoleKind::Leader, epoch } => {
                     let (node, row) = (mark.replica, timeline.free_row(mark.at_us));
-                    let span_us = (mark.at_us, leadership_end_us(index, node));
+                    let span_us = (mark.at_us, leadership_end_us(marks, index).unwrap_or(end_us));
                     let texts = phrases.leadership_labels(node, epoch).map(|text| wording::plain(session, &text));
                     timeline.periods.push(LeaderPeriod { node, texts, term: epoch, span_us, row });
                 }
@@ -119,7 +115,7 @@ impl LeaderTimeline {
 }
 
 /// The timeline of a run, as far as it has been simulated.
-#[must_use]
+#[cfg(test)]
 pub fn leadership_timeline(session: &Session) -> LeaderTimeline {
     scaled_timeline(session, &Scale::default(), u64::MAX)
 }

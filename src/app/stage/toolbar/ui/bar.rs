@@ -6,7 +6,6 @@ use super::setup::{SwitchOption, setup_menu};
 use crate::app::common::ui::browser;
 use crate::app::common::ui::button::Button;
 use crate::app::common::ui::controls::{click_handler, segmented_control};
-use crate::app::common::view::wording::language;
 use crate::app::stage::run::model::context::RunContext;
 use crate::app::stage::run::model::controls::Controls;
 use crate::app::stage::run::model::effect::Effect;
@@ -15,6 +14,7 @@ use crate::app::stage::run::model::view_state::ViewMsg;
 use crate::app::stage::toolbar::model::{ToolButton, ToolbarContent, election_presets};
 use crate::label;
 use crate::raft::Family;
+use crate::report::wording::language;
 use yew::prelude::*;
 
 fn action_buttons(run: RunContext<'_>, buttons: Vec<ToolButton>, on_effect: &Callback<Effect>) -> Html {

@@ -6,7 +6,6 @@ use crate::app::common::ui::button::ButtonKind;
 use crate::app::common::ui::controls::click_handler;
 use crate::app::common::ui::dropdown::{Dropdown, checkbox_item, menu_item, radio_item};
 use crate::app::common::view::options::RunOption;
-use crate::app::common::view::wording::language;
 use crate::app::stage::run::model::branch_message::BranchMsg;
 use crate::app::stage::run::model::comparison::ComparisonTarget;
 use crate::app::stage::run::model::context::RunContext;
@@ -15,6 +14,7 @@ use crate::app::stage::run::model::toolbar::{NodeTool, ToolbarMsg};
 use crate::app::stage::run::model::view_state::Overlay;
 use crate::label;
 use crate::lesson::challenge::Tool;
+use crate::report::wording::language;
 use yew::prelude::*;
 
 /// The text of an option, whether it is selected, and what selecting it does.

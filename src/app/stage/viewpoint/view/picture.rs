@@ -1,9 +1,6 @@
 //! The cluster view [as one node sees it](crate::app::stage::viewpoint). That node is drawn in full. The others keep
 //! their positions, but show only when they were last heard, and the role that their last message implied.
 
-use crate::app::common::view::flights::find_flight;
-use crate::app::common::view::rpc::{MessageNamer, accessible_name};
-use crate::app::common::view::wording;
 use crate::app::stage::cluster::view::badges::Badges;
 use crate::app::stage::cluster::view::ballot::Ballot;
 use crate::app::stage::cluster::view::captions::{Caption, LastHeard};
@@ -14,6 +11,9 @@ use crate::app::stage::viewpoint::view::observations::Observations;
 use crate::executor::NEVER;
 use crate::label;
 use crate::raft::{AnyKind, MessageSummary, ReplicaId, RoleKind, Verdict};
+use crate::report::flights::find_flight;
+use crate::report::rpc::{MessageNamer, accessible_name};
+use crate::report::wording;
 use crate::session::Session;
 use crate::sim::{FlightName, TraceEvent, TraceEventKind, client_number};
 use std::rc::Rc;

@@ -1,6 +1,5 @@
 //! The node table as one node sees it. A leader also knows how much of its log each follower has confirmed.
 
-use crate::app::common::view::wording;
 use crate::app::stage::node_table::view::columns::{LogSpace, Logs, Slot, SlotState};
 use crate::app::stage::node_table::view::entries::RunLogs;
 use crate::app::stage::node_table::view::table::{NodeTable, TableSpec};
@@ -8,6 +7,7 @@ use crate::app::stage::node_table::view::variables::{Variable, VariableReader};
 use crate::explain::stored_log;
 use crate::label;
 use crate::raft::{Log, PeerView, Replica, ReplicaId};
+use crate::report::wording;
 use crate::session::Session;
 
 /// The logs as far as `node` knows them. `log`, `commit_end` and `peers` are its own state.

@@ -1,9 +1,9 @@
 //! The narration of one node's situation and last event, limited to what that node knows.
 
-use crate::app::common::view::wording::{self, language};
-use crate::app::stage::narration::view::summary::Narration;
 use crate::app::stage::viewpoint::view::observations::Observations;
 use crate::raft::{Replica, ReplicaId, RoleKind};
+use crate::report::narration::summary::Narration;
+use crate::report::wording::{self, language};
 use crate::session::Session;
 use crate::text::Sentence;
 use crate::tr;

@@ -1,13 +1,13 @@
 //! The list of steps and the timeline in the [view of one node](crate::app::stage::viewpoint). They have only that
 //! node's events and elections, and only those since it last stopped.
 
-use crate::app::common::view::rpc::MessageNamer;
 use crate::app::stage::steps::view::list::{ListedStep, STEPS_MAX};
 use crate::app::stage::steps::view::names::{StepContents, joined, step_names};
 use crate::app::stage::timeline::view::leader_timeline::LeaderTimeline;
 use crate::app::stage::viewpoint::view::observations::{Observation, Observations};
 use crate::milestone::{Entries, LogEntry, Milestone, merge};
 use crate::raft::{ReplicaId, ReplicaSet};
+use crate::report::rpc::MessageNamer;
 use crate::session::Session;
 use crate::sim::{Mark, MarkKind};
 

@@ -99,8 +99,7 @@ fn grading_replays_the_actions_and_trusts_nothing_else() {
     // Scheduled actions are ignored, so this run has a leader only in the student's own link.
     let mut forged: Run = lesson_named("who-leads").challenge.as_ref().unwrap().start(0, 1).unwrap().run().rewound();
     forged.commands.clear();
-    forged.plans =
-        vec![Plan { at_us: 20_000, command: Command::SetTimeout { replica: ReplicaId(3), after_us: 0 }.into() }];
+    forged.plans = vec![Plan { at_us: 20_000, command: Command::SetTimeout { replica: ReplicaId(3), after_us: 0 } }];
     for link in [&forged.to_link(), "", "1.damaged"] {
         assert!(!is_solved(&Assignment::from_digits("000000000000000787691").unwrap(), 0, link, &LESSONS));
     }

@@ -3,12 +3,12 @@
 
 use super::*;
 use crate::app::common::view::options::RunOption;
-use crate::app::common::view::wording::switch_language;
-use crate::app::panels::why::view::focus::inquire;
-use crate::app::panels::why::view::text::title;
 use crate::app::stage::callout::view::content::Callout;
 use crate::app::stage::narration::model::hint::Hint;
 use crate::app::stage::run::model::comparison::ComparisonTarget;
+use crate::report::why::focus::inquire;
+use crate::report::why::text::title;
+use crate::report::wording::switch_language;
 use crate::sim::Command;
 use crate::text::LANGUAGES;
 use std::fmt::Write;

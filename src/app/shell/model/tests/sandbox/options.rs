@@ -2,9 +2,9 @@
 
 use super::*;
 use crate::app::common::view::options::RunOption;
-use crate::app::common::view::wording::{language, switch_language};
 use crate::app::panels::new_cluster::model::settings::{Draft, Kind, fields};
 use crate::app::stage::saved_runs::model::current::RunsMsg;
+use crate::report::wording::{language, switch_language};
 use crate::sim::Command;
 
 const REJOIN: &str = "Partition, 4, Split, Force timeout, 4, Force timeout, 4, Heal, Force timeout, 4, Deliver all";

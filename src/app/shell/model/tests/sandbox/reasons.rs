@@ -1,11 +1,11 @@
 //! The headline is one result, and the sentence below it gives a reason that the run establishes. Hints stand apart.
 
 use super::*;
-use crate::app::panels::why::view::focus::inquire;
 use crate::app::stage::narration::model::hint::Hint;
 use crate::app::stage::run::model::view_state::ViewMsg;
 use crate::cause::Topic;
 use crate::raft::{MemberChange, ReplicaSet, StateMachineRequest, Verdict};
+use crate::report::why::focus::inquire;
 use crate::seeds::seeds;
 use crate::sim::{Command, FlightName};
 
@@ -182,7 +182,7 @@ fn why_credits_a_lease_only_with_a_read_that_used_it() {
         sandbox.click("Deliver all");
         assert_eq!(sandbox.headline(), "Node 1 answered the read with x = 1.");
         assert_eq!(sandbox.line().contains("lease"), mentions_lease, "{}", sandbox.line());
-        let chain = crate::reports::causes(sandbox.session(), Some(Topic::Read)).unwrap().to_string();
+        let chain = crate::internal::report::causes(sandbox.session(), Some(Topic::Read)).unwrap().to_string();
         assert_eq!(chain.contains("without asking a majority"), mentions_lease, "{chain}");
     }
 }
@@ -192,7 +192,7 @@ fn a_hint_on_a_control_goes_once_it_has_been_followed() {
     let mut sandbox = Sandbox::new(Family::PAPER);
     sandbox.click("Force timeout, 1");
     assert!(matches!(sandbox.narration_hint(), Some(Hint::Usage(_))));
-    sandbox.visit.send(Effect::Perform(vec![Command::RunNow { event: sandbox.message(1, 2).into() }.into()]));
+    sandbox.visit.send(Effect::Perform(vec![Command::RunNow { event: sandbox.message(1, 2).into() }]));
     sandbox.click("Deliver all, Write");
     assert_eq!(sandbox.narration_hint(), None);
 

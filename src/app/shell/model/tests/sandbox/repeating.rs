@@ -1,11 +1,11 @@
 //! Repeating a run's moves gives what pressing the same buttons again gives.
 
 use super::*;
-use crate::app::panels::why::view::focus::inquire;
 use crate::app::stage::run::model::option_change::OptionChange;
 use crate::cause::{self, Blame, Claim, Factor, FactorKind};
+use crate::internal::report::causes;
 use crate::raft::{Log, RoleKind};
-use crate::reports::causes;
+use crate::report::why::focus::inquire;
 use crate::seeds::seeds;
 use crate::sim::MarkKind;
 use std::ops::Range;

@@ -20,7 +20,7 @@ impl Sandbox {
 
     /// The first question of *Why?*, its chain, and the rule below it.
     fn answer(&self) -> String {
-        let chain = crate::reports::causes(self.session(), None).unwrap();
+        let chain = crate::internal::report::causes(self.session(), None).unwrap();
         let links = chain["links"].as_array().unwrap().iter().flat_map(|link| [&link["text"], &link["remark"]]);
         let texts = [&chain["question"]].into_iter().chain(links).chain([&chain["reason"]]);
         texts.filter_map(|text| text.as_str()).collect::<Vec<_>>().join("\n")

@@ -1,10 +1,10 @@
 //! The headline, the steps, *Step* and *Why?* tell the same result, whatever its kind.
 
 use super::*;
-use crate::app::panels::why::view::focus::inquire;
-use crate::app::panels::why::view::text::question;
 use crate::app::stage::narration::model::hint::Hint;
 use crate::raft::{MemberChange, ReplicaSet, StateMachineRequest};
+use crate::report::why::focus::inquire;
+use crate::report::why::text::question;
 use crate::seeds::seeds;
 use crate::sim::{ClientOptions, Command, client_id};
 
@@ -32,7 +32,7 @@ impl Sandbox {
     }
 
     pub(super) fn perform(&mut self, command: Command) {
-        self.visit.send(Effect::Perform(vec![command.into()]));
+        self.visit.send(Effect::Perform(vec![command]));
     }
 
     pub(super) fn headline(&self) -> String {
@@ -51,7 +51,7 @@ impl Sandbox {
 
     /// The headline and its reason, even if the line below the headline is about the last event.
     pub(super) fn stated_result(&self) -> String {
-        let statement = crate::reports::headline(self.session());
+        let statement = crate::internal::report::headline(self.session());
         format!("{} {}", statement.text.plain(&[]), statement.reason.plain(&[])).trim_end().to_owned()
     }
 
@@ -272,7 +272,7 @@ fn a_sentence_says_what_happened_and_not_what_usually_does() {
 fn a_tie_behind_a_partition_is_a_split_vote() {
     let sandbox = Sandbox::opened(TIE_BEHIND_PARTITION);
     assert_eq!(sandbox.headline(), "The vote is split, so nobody can win epoch 2.");
-    let chain = crate::reports::causes(sandbox.session(), None).unwrap().to_string();
+    let chain = crate::internal::report::causes(sandbox.session(), None).unwrap().to_string();
     assert!(chain.contains("fetch timeout"), "{chain}");
 }
 

@@ -199,7 +199,7 @@ fn watching_hurries_through_failed_elections_but_not_past_the_deciding_one() {
     author.click("Crash, 1, Crash, 2, Crash, 3");
     let restart = crate::sim::Command::Restart { replica: ReplicaId(1), is_wiped: false };
     let session = author.visit.page.runs.session_mut().unwrap();
-    session.schedule(crate::sim::Plan { at_us: 120_000_000, command: restart.into() }).unwrap();
+    session.schedule(crate::sim::Plan { at_us: 120_000_000, command: restart }).unwrap();
     let_time_pass(&mut author, 240_000_000);
     let shown = watched_headlines(&author.session().run());
     let total_ms: u32 = shown.iter().map(|&(_, _, duration_ms)| duration_ms).sum();

@@ -3,9 +3,9 @@
 use crate::app::common::model::files::file_name;
 use crate::app::common::model::test_storage::Origin;
 use crate::app::panels::share::model::export::parse_step_range;
-use crate::app::panels::share::view::lines;
 use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::model::tests::Visit;
+use crate::report::export::lines;
 use crate::scenario::Run;
 use crate::session::Session;
 use crate::text::Failure;

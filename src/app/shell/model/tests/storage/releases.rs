@@ -43,7 +43,7 @@ fn upgraded_tab(version: &str) -> Visit {
 }
 
 fn crash(node: u8) -> Command {
-    Command::Crash { replica: ReplicaId(node), keep_unflushed: false }.into()
+    Command::Crash { replica: ReplicaId(node), keep_unflushed: false }
 }
 
 fn commands(run: &Run) -> Vec<(u64, Command)> {

@@ -5,13 +5,13 @@
 
 use super::arrow::{Arrow, LOOKAHEAD, Label};
 use super::label_texts::LabelText;
-use crate::app::common::view::rpc::MessageId;
 use crate::app::stage::cluster::view::layout::SceneLayout;
 use crate::app::stage::cluster::view::lines::line_width;
 use crate::app::stage::cluster::view::messages::{Flight, MessageStyle};
 use crate::app::stage::cluster::view::narrated::{Emphasis, NarratedMessages};
 use crate::app::stage::cluster::view::placement::{Point, Rect, TEXT_REM, distance, float, interpolate};
 use crate::app::stage::cluster::view::scene::Scene;
+use crate::report::rpc::MessageId;
 use crate::sim::{FlightName, client_number};
 
 /// In units of the font size.

@@ -18,7 +18,7 @@ impl RunControl<'_> {
         actions: impl IntoIterator<Item = Command>,
         environment: &mut dyn PageEnvironment,
     ) {
-        let actions = self.context().with_side_effects(actions.into_iter().map(Into::into).collect());
+        let actions = self.context().with_side_effects(actions.into_iter().collect());
         let client_count = |control: &Self| control.runs.session().map_or(0, |session| session.sim().clients().len());
         let previous_client_count = client_count(self);
         self.perform_exactly(&actions, environment);
@@ -33,7 +33,7 @@ impl RunControl<'_> {
     pub(crate) fn perform_exactly(&mut self, actions: &[Command], environment: &mut dyn PageEnvironment) {
         // If the action runs the inspected event, the inspector stays open to show the result. During a task it
         // closes anyway, because it would suspend the playback that follows.
-        let is_inspected = |event| actions == [Command::RunNow { event }.into()];
+        let is_inspected = |event| actions == [Command::RunNow { event }];
         if self.lesson_player.has_task() || !self.view_state.inspected_event().is_some_and(is_inspected) {
             self.view_state.deselect();
         }

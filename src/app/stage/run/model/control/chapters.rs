@@ -7,7 +7,6 @@
 //! question form one *passage*, and those of the answer another.
 
 use super::RunControl;
-use crate::app::common::view::rpc::carried_entries;
 use crate::app::stage::cluster::model::actions::Selected;
 use crate::app::stage::playback::model::player::PlaybackMsg;
 use crate::app::stage::run::model::comparison::ComparedRun;
@@ -15,6 +14,7 @@ use crate::app::stage::run::model::lesson_player::{LessonMsg, LessonPlayer};
 use crate::app::stage::run::model::rhythm::Pacing;
 use crate::explain::entry_on;
 use crate::lesson::{Course, Lesson, LessonStart, Stage, StudentResponse};
+use crate::report::rpc::carried_entries;
 use crate::text::Notice;
 
 impl RunControl<'_> {

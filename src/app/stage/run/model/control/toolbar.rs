@@ -3,8 +3,6 @@
 
 use super::RunControl;
 use crate::app::common::model::environment::PageEnvironment;
-use crate::app::common::view::flights::message_of;
-use crate::app::common::view::wording;
 use crate::app::stage::cluster::model::actions::{ClusterAction, Selected, commands, heal_all, read_at};
 use crate::app::stage::playback::model::bulk::{Bulk, Scope};
 use crate::app::stage::run::model::addition;
@@ -16,6 +14,8 @@ use crate::lesson::challenge::Tool;
 use crate::lesson::story::leaders;
 use crate::outcome::contest::{tie_commands, two_candidates};
 use crate::raft::{ReplicaId, ReplicaSet};
+use crate::report::flights::message_of;
+use crate::report::wording;
 use crate::session::{ActError, Session};
 use crate::sim::{Command, Sim};
 use crate::text::Notice;

@@ -9,9 +9,9 @@
 //! mirror is therefore either a copy of an entry, or a run that exists nowhere else. The next save removes it: a copy
 //! would otherwise appear as a run of its own once its entry has been edited.
 
-use super::encoded_run::EncodedRun;
 use crate::app::common::model::checksum::checksum;
 use crate::app::common::model::environment::PageEnvironment;
+use crate::document::encoded_run::EncodedRun;
 use serde::{Deserialize, Serialize};
 use std::cmp::Reverse;
 

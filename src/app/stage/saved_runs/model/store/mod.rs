@@ -5,13 +5,12 @@
 //! Invariants: a run occupies one entry however often it is saved; a save never overwrites edits that this tab has not
 //! seen; a failed save changes nothing; only the user deletes a run that is not blank.
 
-mod encoded_run;
 mod entries;
 
 use crate::app::common::model::environment::PageEnvironment;
+pub(crate) use crate::document::encoded_run::EncodedRun;
 use crate::scenario::Run;
 use crate::session::Session;
-pub(crate) use encoded_run::EncodedRun;
 pub use entries::has_saved_run;
 use entries::{Entries, Entry};
 

@@ -1,0 +1,100 @@
+//! Says what the user can do about a run that is stuck.
+
+use super::election::seeks_votes;
+use super::leadership::has_working_leader;
+use super::moment::current_stall;
+use super::stall::{Diagnosis, repair_advice};
+use crate::explain::stall::Repair;
+use crate::moves::{is_forced_timeout, is_refusal_for_leader};
+use crate::raft::{MemberChange, Replica, ReplicaId, RoleKind};
+use crate::report::wording::{self, language};
+use crate::requests::{OpenRequest, Request, Wait, latest_of_user, open_requests, reaches_majority};
+use crate::session::Session;
+use crate::sim::{Command, TraceEventKind};
+use crate::text::Sentence;
+use crate::tr;
+
+/// Says that time must pass, if voters have refused a forced timeout for the sake of a leader that they can no
+/// longer hear. While they can, waiting would not help.
+fn for_early_timeout(session: &Session) -> Option<Sentence> {
+    if has_working_leader(session.sim()) {
+        return None;
+    }
+    let past_traces = session.traces().rev().skip_while(|&(position, _)| position > session.begun());
+    let mut was_refused = false;
+    for (_, trace) in
+        past_traces.take_while(|(_, trace)| trace.first().map(|event| event.at_us) == Some(session.playhead_us()))
+    {
+        let Some(TraceEventKind::Command(command)) = trace.first().map(|event| event.kind) else { break };
+        match command {
+            _ if is_forced_timeout(command) => return was_refused.then(|| tr!("advice-let-time-pass")),
+            Command::RunNow { .. } => was_refused |= is_refusal_for_leader(trace),
+            _ => break,
+        }
+    }
+    None
+}
+
+/// What the user's latest open request needs, if delivering the messages is not enough.
+fn for_open_request(session: &Session, requests: &[OpenRequest]) -> Option<Sentence> {
+    let (sim, (open, _)) = (session.sim(), latest_of_user(session, requests)?);
+    let needs_majority = matches!(open.wait, Wait::Copies { .. } | Wait::OwnTermCommit | Wait::Confirmation);
+    // A write on the wrong side of a partition is often the point of a scene.
+    if !needs_majority || matches!(open.request, Request::Write(_)) || !sim.settings().protocol.changes().is_empty() {
+        return None;
+    }
+    let leader = open.held_by;
+    if !reaches_majority(sim, leader) {
+        let is_partitioned = sim.ids().any(|id| sim.groups().are_apart(leader, id));
+        let repair = if is_partitioned { Repair::HealPartition } else { Repair::RestoreLinks };
+        return (!sim.is_whole()).then(|| repair_advice(wording::phrases(session), repair));
+    }
+    let has_own_entry = sim.log(leader)?.last_epoch() == sim.status(leader)?.epoch;
+    (matches!(open.request, Request::Read(_)) && open.wait == Wait::OwnTermCommit && !has_own_entry)
+        .then(|| tr!("advice-commit-write"))
+}
+
+/// The node that the last requested change was to make a voter, if it is running and is not one yet.
+fn awaited_voter(session: &Session) -> Option<ReplicaId> {
+    let (change, nodes) = session.past_actions().iter().rev().find_map(|action| match action.command {
+        Command::ChangeMembers { change, nodes, .. } => Some((change, nodes)),
+        _ => None,
+    })?;
+    let sim = session.sim();
+    nodes.iter().find(|&id| change == MemberChange::Add && sim.replica(id).is_some() && !sim.voters().contains(id))
+}
+
+/// Says how to add a node again, if the change has ended without it.
+fn for_abandoned_addition(session: &Session, requests: &[OpenRequest]) -> Option<Sentence> {
+    let is_pending = requests.iter().any(|open| matches!(open.request, Request::Membership { .. }));
+    let node = awaited_voter(session).filter(|_| !is_pending)?;
+    Some(tr!("add-node-abandoned", node = language().who(node)).capital())
+}
+
+/// Says why no election has begun, after a round in which a KRaft leader has named its successors.
+fn for_resignation(session: &Session) -> Option<Sentence> {
+    let sim = session.sim();
+    let roles: Vec<_> = sim.ids().filter_map(|id| sim.replica(id)).map(|replica| replica.status().role).collect();
+    let is_waiting = roles.contains(&RoleKind::Resigned)
+        && roles.contains(&RoleKind::Follower)
+        && sim.leader().is_none()
+        && !sim.ids().any(|id| seeks_votes(sim, id));
+    let is_announced = !sim.flights().any(|(_, flight)| flight.message.summary().kind.rpc() == Some("EndQuorumEpoch"));
+    let is_clock_still = session.past_actions().last()?.at_us == session.playhead_us();
+    (is_waiting && is_announced && is_clock_still).then(|| tr!("advice-successors-wait"))
+}
+
+#[must_use]
+pub fn advice(session: &Session) -> Option<Sentence> {
+    if !session.sim().violations().is_empty() {
+        return None;
+    }
+    if let Some(stall) = current_stall(session) {
+        return Some(Diagnosis::of(session, stall).advice);
+    }
+    let requests = open_requests(session.sim());
+    for_early_timeout(session)
+        .or_else(|| for_resignation(session))
+        .or_else(|| for_open_request(session, &requests))
+        .or_else(|| for_abandoned_addition(session, &requests))
+}

@@ -1,0 +1,25 @@
+//! The sentences of the narration. [`headline`] has the priorities of the headline, [`brief`] describes one event, and
+//! [`summary`] combines them.
+
+pub mod advice;
+pub mod brief;
+pub mod catch_up;
+pub mod defeat;
+pub mod disks;
+pub mod election;
+pub mod headline;
+pub mod last_event;
+pub mod leadership;
+pub mod membership;
+pub mod moment;
+pub mod reads;
+pub mod refusals;
+pub mod replication;
+pub mod requests;
+pub mod stable_focus;
+pub mod stall;
+pub mod statement;
+pub mod summary;
+pub mod violation;
+pub mod write_names;
+pub mod writes;

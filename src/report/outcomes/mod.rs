@@ -1,0 +1,6 @@
+//! How an election can end, and which entries can still be overwritten, as sentences and as JSON ([`report`]).
+
+pub mod forecasts;
+pub mod percent;
+pub mod reasons;
+pub mod report;

@@ -10,7 +10,7 @@ const QUESTIONS: [(&str, &[&str]); 4] = [
     ("story", &["stage/story/", "stage/run/model/control/story.rs", "stage/run/model/control/tour.rs"]),
     ("viewer", &["stage/viewpoint/", "stage/run/model/control/viewpoint.rs", "stage/story/view/scene.rs"]),
     ("viewpoint", &["stage/viewpoint/", "stage/run/model/control/viewpoint.rs"]),
-    ("traced", &["shell/ui/root/imported_log.rs"]),
+    ("imported_logs", &["shell/ui/root/imported_log.rs"]),
 ];
 
 /// The choice of the source, and the list of lessons, which is not on the stage.
@@ -20,21 +20,21 @@ const UNRESTRICTED: [&str; 2] = ["shell/model/source/", "places/lessons/"];
 /// They change, store or name the state from which the source is chosen.
 const EXCEPTIONS: [(&str, &[&str]); 15] = [
     // These hold the state, and set it aside.
-    ("shell/model/page.rs", &["traced"]),
-    ("shell/model/navigation.rs", &["viewpoint", "traced"]),
-    ("shell/model/opening.rs", &["traced"]),
+    ("shell/model/page.rs", &["imported_logs"]),
+    ("shell/model/navigation.rs", &["viewpoint", "imported_logs"]),
+    ("shell/model/opening.rs", &["imported_logs"]),
     ("shell/model/projection.rs", &["viewpoint"]),
     ("stage/run/model/context.rs", &["story", "viewpoint"]),
     ("stage/run/model/control/mod.rs", &["viewpoint"]),
     // These send input to the log instead of the run.
-    ("shell/model/dispatch.rs", &["traced"]),
-    ("shell/model/effects.rs", &["traced"]),
-    ("shell/model/shortcuts.rs", &["traced"]),
+    ("shell/model/dispatch.rs", &["imported_logs"]),
+    ("shell/model/effects.rs", &["imported_logs"]),
+    ("shell/model/shortcuts.rs", &["imported_logs"]),
     // These read and write the route, and select its screen.
     ("shell/model/app/arrival.rs", &["story"]),
     ("shell/model/app/location.rs", &["viewer"]),
     ("shell/model/front.rs", &["viewer"]),
-    ("shell/ui/root/screens.rs", &["traced"]),
+    ("shell/ui/root/screens.rs", &["imported_logs"]),
     // These move through chapters and events.
     ("stage/playback/model/player.rs", &["viewer"]),
     ("stage/run/model/references.rs", &["story", "viewer"]),
@@ -99,7 +99,7 @@ fn only_the_listed_files_check_which_source_is_shown() {
 fn a_planted_check_of_the_source_is_found() {
     let shared = "stage/toolbar/ui/bar.rs";
     assert_eq!(questions(shared, "html! { if run\n.story().is_none() { <p /> } }"), ["story"]);
-    assert_eq!(questions(shared, "page.traced.is_some() || run.viewer().is_some()"), ["viewer", "traced"]);
+    assert_eq!(questions(shared, "page.traced.is_some() || run.viewer().is_some()"), ["viewer", "imported_logs"]);
     assert_eq!(questions("stage/viewpoint/ui.rs", "run.look.viewpoint.zip(run.story())"), ["story"]);
     assert!(questions(shared, r#"focus(".viewpoint "); run.history() // run.story()"#).is_empty());
 }

@@ -203,7 +203,7 @@ test("an offline copy that used files without a hash is replaced, although the h
     return !waiting && active.state === "activated";
   });
   await page.reload();
-  await button(page, "Settings").waitFor();
+  await poll(page, () => Boolean(globalThis.fetchAsset));
   assert.match(await page.evaluate(async () => (await globalThis.fetchAsset("recorder.go")).text()), /package labrpc/);
 });
 

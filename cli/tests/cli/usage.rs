@@ -18,7 +18,7 @@ fn bad_input_exits_with_status_2_and_names_the_cause() {
         (&["run", "missing.json"], b"", "cannot read missing.json"),
         (&["run", "scenarios"], b"", "cannot read scenarios"),
         (&["run", "-"], b"", "JSON"),
-        (&["run", "-"], b"\xff\x00\x1b", "JSON"),
+        (&["run", "-"], b"\xff\x00\x1b", "save it as UTF-8"),
         (&["run", "-"], &oversized, "larger than 16 MB"),
         (&["link", "-"], br#"{"format":1,"protocol":{"classic":{}},"replicas":99}"#, "replicas"),
         (&["run", "https://example.org/"], b"", "no fragment"),

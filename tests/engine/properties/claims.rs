@@ -249,7 +249,13 @@ fn log_marks_and_entry_answers_agree_with_the_current_and_later_logs() {
                     let state = logs.slot(id.index(), offset).state;
                     coverage.count(&format!("{state:?}"), true);
                     if state == SlotState::Committed {
-                        assert!(matches!(claim, QuestionAnswer::IsCommitted { .. }), "{context}");
+                        // If only stopped nodes know of the commit, the answer says that the entry *was* committed.
+                        let was_committed =
+                            matches!(claim, QuestionAnswer::WasCommitted { .. }) && sim.replica(id).is_none();
+                        assert!(
+                            matches!(claim, QuestionAnswer::IsCommitted { .. }) || was_committed,
+                            "{context}: {claim:?}"
+                        );
                     } else if state == SlotState::Superseded || is_superseded(sim, offset, entry) {
                         coverage.count("doomed", true);
                         doomed.push((offset, entry.epoch));

@@ -4,6 +4,7 @@
 //! The types mirror the JSON files in `lessons/`, whose fields `docs/maintaining/lessons.md` describes.
 
 use crate::files::Site;
+use crate::files::Site;
 use anyhow::{Context, Result};
 use serde::Deserialize;
 use serde::de::DeserializeOwned;
@@ -211,4 +212,11 @@ impl Content {
     pub(super) fn label<'a>(&'a self, id: &'a str) -> &'a str {
         self.labels.get(id).map_or(id, String::as_str)
     }
+}
+
+/// The content of each language into which the story is translated.
+pub(super) fn read_languages(repository_root: &Path) -> Result<Vec<Content>> {
+    let lessons = Site::read(&repository_root.join("lessons"))?;
+    let language_codes = lessons.files.keys().filter_map(|name| name.strip_suffix("-story.json"));
+    language_codes.map(|code| Content::read(repository_root, code)).collect()
 }

@@ -4,7 +4,7 @@
 //! The file also has a preview of each chapter, which `www/opening.js` shows while the wasm loads. The lessons' titles
 //! are written into that script, so that they need no request.
 
-use super::content::{Content, Story, read_json};
+use super::content::{Content, Story, read_json, read_languages};
 use crate::files::{LINKED_LESSONS, Site, content_hash};
 use anyhow::{Context, Result};
 use serde::Serialize;
@@ -108,7 +108,7 @@ impl Site {
         let all_runs: Vec<Value> = read_json(root, "lessons/all.json")?;
         let mut files = BTreeMap::new();
         let mut titles: BTreeMap<String, BTreeMap<String, Value>> = BTreeMap::new();
-        for content in self.read_languages(root)? {
+        for content in read_languages(root)? {
             let texts: Value = read_json(root, &format!("lessons/{}.json", content.language))?;
             let mut add_lesson = |name: &str, title: Value, file: LessonFile| -> Result<()> {
                 files.insert(format!("{name}-{}", content.language), serde_json::to_vec(&file)?);

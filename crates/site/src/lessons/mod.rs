@@ -12,22 +12,15 @@ mod story;
 use crate::files::Site;
 use crate::pages::{Page, description};
 use anyhow::{Context, Result};
-use content::{COURSE_SECTION, Content};
+use content::{COURSE_SECTION, Content, read_languages};
 use flate2::read::GzDecoder;
 use palette::Palette;
 use std::io::read_to_string;
 use std::path::Path;
 
 impl Site {
-    /// The content of each language whose story is among the files of the site.
-    fn read_languages(&self, repository_root: &Path) -> Result<Vec<Content>> {
-        let language_codes =
-            self.files.keys().filter_map(|name| name.strip_prefix("lessons/")?.strip_suffix("-story.json"));
-        language_codes.map(|code| Content::read(repository_root, code)).collect()
-    }
-
     pub(crate) fn add_lessons(&mut self, repository_root: &Path) -> Result<()> {
-        let all_translations = self.read_languages(repository_root)?;
+        let all_translations = read_languages(repository_root)?;
         let stylesheet = fs_err::read_to_string(repository_root.join(palette::STYLESHEET))?;
         let palette = Palette::parse(&stylesheet);
         for content in &all_translations {

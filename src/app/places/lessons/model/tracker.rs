@@ -13,7 +13,7 @@ use crate::app::places::assignments::model::assignment::challenge_key;
 use crate::app::places::assignments::model::{challenges, help};
 use crate::app::stage::run::model::lesson_player::LessonPlayer;
 use crate::app::stage::saved_runs::model::current::Runs;
-use crate::app::stage::saved_runs::model::store::EncodedRun;
+use crate::document::encoded_run::EncodedRun;
 use crate::lesson::challenge::Attempt;
 use crate::lesson::{Course, Lesson, LessonStart, StudentResponse};
 use crate::session::Session;

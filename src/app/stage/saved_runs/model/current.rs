@@ -6,9 +6,10 @@
 
 use super::opening::{Progress, Replay};
 use super::store;
-use super::store::{EncodedRun, SaveState, SavedRun};
+use super::store::{SaveState, SavedRun};
 use crate::app::common::model::environment::PageEnvironment;
 use crate::app::common::model::route::Route;
+use crate::document::encoded_run::EncodedRun;
 use crate::document::input;
 use crate::scenario::Run;
 use crate::scenario::link::LinkError;

@@ -1,7 +1,7 @@
 //! Opens a run by replaying a few thousand events per frame, so that the page stays responsive. A long replay asks for
 //! confirmation.
 
-use super::store::EncodedRun;
+use crate::document::encoded_run::EncodedRun;
 use crate::scenario::InputError;
 use crate::session::{Opening, SavedBranch, Session};
 

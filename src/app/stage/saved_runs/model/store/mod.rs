@@ -8,7 +8,7 @@
 mod entries;
 
 use crate::app::common::model::environment::PageEnvironment;
-pub(crate) use crate::document::encoded_run::EncodedRun;
+use crate::document::encoded_run::EncodedRun;
 use crate::scenario::Run;
 use crate::session::Session;
 pub use entries::has_saved_run;

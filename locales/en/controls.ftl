@@ -160,6 +160,8 @@ panel-why-is-there-no-leader = Why is there no leader?
 
 share-title = Title
 share-note-or-question = Note or question
+share-hide-answer = Hide the answer at first
+share-note-too-long = A note can have at most { $max } characters. Shorten it to get the link.
 share-what-happens-next = What happens next?
 share-open-at = Open at
 share-this-moment = this moment

@@ -157,6 +157,8 @@ panel-why-is-there-no-leader = 为什么没有领导者？
 
 share-title = 标题
 share-note-or-question = 说明或问题
+share-hide-answer = 先隐藏答案
+share-note-too-long = 备注最多 { $max } 个字符。缩短后才能得到链接。
 share-what-happens-next = 接下来会发生什么？
 share-open-at = 打开位置
 share-this-moment = 这一时刻

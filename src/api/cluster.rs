@@ -74,20 +74,18 @@ fn convert_request(request: &ClientRequest, first_index: u64) -> Asking {
     }
 }
 
+/// An exchange of messages that takes more waves than this counts as endless.
+const SETTLE_WAVES_MAX: u32 = 4_000;
+
 /// Delivers one wave after another until no message is left or, with `ends_in_routine`, until a round of the sandbox
 /// would end for having only routine ones.
 fn deliver_waves(session: &mut Session, ends_in_routine: bool) -> Result<u32, JsValue> {
-    let task_loop_failures =
-        |sim: &Sim| sim.ids().filter_map(|id| sim.fault(id)).filter(|halt| halt.fault == Fault::TaskLoop).count();
     let too_much = || error(Code::TooMuch.name(), "", "the network does not become idle");
-    let (failures_before, mut waves, mut delivered_count) =
-        (task_loop_failures(session.sim()), Waves::new(session.sim()), 0);
-    loop {
-        // An endless exchange either fills the run or stops a node for running too many tasks at one instant.
-        match deliver(session, &Ends::default()) {
-            Ok(0) => return Ok(delivered_count),
-            Ok(count) if task_loop_failures(session.sim()) == failures_before => delivered_count += count,
-            _ => return Err(too_much()),
+    let (mut waves, mut delivered_count) = (Waves::new(session.sim()), 0);
+    for _ in 0..SETTLE_WAVES_MAX {
+        match deliver(session, &Ends::default())? {
+            0 => return Ok(delivered_count),
+            count => delivered_count += count,
         }
         if ends_in_routine {
             if waves.ends_in_routine(session.sim()) {
@@ -96,6 +94,7 @@ fn deliver_waves(session: &mut Session, ends_in_routine: bool) -> Result<u32, Js
             waves = waves.after_wave(session.sim()).ok_or_else(too_much)?;
         }
     }
+    Err(too_much())
 }
 
 /// Delivers the messages in flight between `ends`, and returns their number.
@@ -263,7 +262,7 @@ impl Simulation {
     #[wasm_bindgen(js_name = deliverAll)]
     pub fn deliver_all(&mut self, ends: Option<EndsValue>) -> Result<u32, JsValue> {
         let ends: Ends = ends.map_or_else(|| Ok(Ends::default()), |ends| from_js("ends", &ends))?;
-        self.session.transaction(|session| deliver(session, &ends))
+        self.session.try_moves(|session| deliver(session, &ends))
     }
 
     /// Delivers messages, including the responses that they cause, until none is in flight. No time passes. KRaft nodes
@@ -273,8 +272,8 @@ impl Simulation {
     /// Throws a `RaftwerkError` if the exchange of messages never ends for another reason.
     pub fn settle(&mut self) -> Result<u32, JsValue> {
         // Some routine exchanges do end after many waves, so the shorter rule is only the second choice.
-        let result = self.session.transaction(|session| deliver_waves(session, /* ends_in_routine */ false));
-        result.or_else(|_| self.session.transaction(|session| deliver_waves(session, /* ends_in_routine */ true)))
+        let result = self.session.try_moves(|session| deliver_waves(session, /* ends_in_routine */ false));
+        result.or_else(|_| self.session.try_moves(|session| deliver_waves(session, /* ends_in_routine */ true)))
     }
 
     /// Opens the listed network links, each given as `[sender, receiver]`, and blocks all other links between nodes.
@@ -299,8 +298,8 @@ impl Simulation {
                 commands.push(Command::SetCut { from, to, is_cut });
             }
         }
-        // The package has no branches or undo, so the session need not keep any.
-        self.session.forget_others();
-        self.session.act_all(&commands).map_err(|problem| act_error(&self.session, &problem))
+        let result =
+            self.session.try_moves(|session| commands.iter().try_for_each(|&command| session.act_in_place(command)));
+        result.map_err(|problem| act_error(&self.session, &problem))
     }
 }

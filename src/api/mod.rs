@@ -148,7 +148,7 @@ impl Simulation {
             Some(value) => {
                 Run::read("scenario", &json_text("scenario", &value)?).map_err(|error| input_error(&error))?
             }
-            None => Run::newcomer().with_unspecified_behaviour(),
+            None => Run::newcomer().with_latest_behaviour(),
         };
         Self::from_run(run)
     }
@@ -275,10 +275,9 @@ impl Simulation {
     /// Throws a `RaftwerkError` with the reason if the node is not elected. The simulation is then unchanged.
     pub fn elect(&mut self, of: u32) -> Result<(), JsValue> {
         let id = replica_id("node", of, self.session.sim().replicas())?;
-        // The package has no branches or undo, so the session need not keep any.
-        self.session.forget_others();
-        self.session.transaction(|session| {
-            if session.elect(id) {
+        self.session.try_moves(|session| {
+            let timeout = session.sim().campaign(id).map(|event| Command::RunNow { event });
+            if timeout.is_none_or(|command| session.act_in_place(command).is_ok()) && session.finish_election(id) {
                 return Ok(());
             }
             let reason = wording::plain(session, &wording::answer(session, Question::WhyNotElected { replica: id }));
@@ -436,8 +435,7 @@ impl Simulation {
 
     /// Performs an action. The package has no branches or undo, so it first discards those of the session.
     fn act(&mut self, command: Command) -> Result<(), JsValue> {
-        self.session.forget_others();
-        self.session.act(command).map_err(|error| act_error(&self.session, &error))
+        self.session.act_in_place(command).map_err(|error| act_error(&self.session, &error))
     }
 
     /// Validates a condition, and converts its indexes from the protocol's numbering to offsets.

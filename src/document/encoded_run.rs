@@ -5,7 +5,7 @@ use crate::scenario::link::{self, LinkError};
 use crate::scenario::{
     Code, InputError, POSITION_MAX, Run, command_from_wire, command_to_wire, read_json, v1, validate_command,
 };
-use crate::session::{BRANCHES_MAX, Fork, SavedBranch, Session};
+use crate::session::{AuthorNote, BRANCHES_MAX, Fork, SavedBranch, Session};
 use serde::de::IgnoredAny;
 use serde::{Deserialize, Serialize};
 
@@ -28,6 +28,8 @@ struct StoredBranch {
     /// The number of steps that have been simulated.
     length: u64,
     link: String,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    note: Option<AuthorNote>,
 }
 
 /// Where a branch leaves its parent `from`, and the action with which it does so.
@@ -45,14 +47,14 @@ fn invalid_branches(code: Code, reason: &str) -> LinkError {
 }
 
 impl StoredBranch {
-    fn encode(SavedBranch { id, name, fork, length, run }: SavedBranch) -> Self {
-        let fork = fork.map(|Fork { from, step, at_us, command: action }| StoredFork {
+    fn encode(SavedBranch { id, name, fork, length, run, author_note }: SavedBranch) -> Self {
+        let fork = fork.map(|Fork { from, step, at_us, command }| StoredFork {
             from,
             step,
             at_us,
-            command: command_to_wire(action),
+            command: command_to_wire(command),
         });
-        Self { id, name, fork, length, link: run.to_link() }
+        Self { id, name, fork, length, link: run.to_link(), note: author_note }
     }
 
     fn decode(&self) -> Result<SavedBranch, LinkError> {
@@ -69,7 +71,14 @@ impl StoredBranch {
             }
             None => None,
         };
-        Ok(SavedBranch { id: self.id, name: self.name.clone(), fork, length: self.length, run })
+        Ok(SavedBranch {
+            id: self.id,
+            name: self.name.clone(),
+            fork,
+            length: self.length,
+            run,
+            author_note: self.note.clone(),
+        })
     }
 }
 
@@ -117,11 +126,11 @@ impl EncodedRun {
 
     /// Whether this is the default cluster ([`Run::newcomer`]), with any seed, before its first step.
     pub(crate) fn is_blank(&self) -> bool {
-        matches!(&self.raftwerk_branches[..], [branch] if branch.length == 0 && branch.name.is_empty())
+        matches!(&self.raftwerk_branches[..], [branch] if branch.length == 0 && branch.name.is_empty() && branch.note.is_none())
             && self.run().is_some_and(|run| {
                 let mut default_run = Run::newcomer();
                 default_run.seed = run.seed;
-                run.position == 0 && default_run.into_new_run() == run.rewound().into_new_run()
+                run.position == 0 && default_run.into_new_sandbox() == run.rewound().into_new_sandbox()
             })
     }
 

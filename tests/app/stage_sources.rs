@@ -99,7 +99,10 @@ fn only_the_listed_files_check_which_source_is_shown() {
 fn a_planted_check_of_the_source_is_found() {
     let shared = "stage/toolbar/ui/bar.rs";
     assert_eq!(questions(shared, "html! { if run\n.story().is_none() { <p /> } }"), ["story"]);
-    assert_eq!(questions(shared, "page.traced.is_some() || run.viewer().is_some()"), ["viewer", "imported_logs"]);
+    assert_eq!(
+        questions(shared, "page.imported_logs.is_some() || run.viewer().is_some()"),
+        ["viewer", "imported_logs"]
+    );
     assert_eq!(questions("stage/viewpoint/ui.rs", "run.look.viewpoint.zip(run.story())"), ["story"]);
     assert!(questions(shared, r#"focus(".viewpoint "); run.history() // run.story()"#).is_empty());
 }

@@ -8,10 +8,18 @@ use std::fs;
 /// These need the embedded page, so `tests/install` compares them.
 const PAGE_COMMANDS: [&str; 2] = ["serve", "site"];
 
+/// Recorded texts that changed on purpose, with what they are now.
+const CORRECTIONS: [(&str, &str); 2] = [
+    // A scenario with only settings is a new run, and has the current behaviour instead of behaviour 1.
+    ("1.AAEBAQAAAwEBCAAAAAGEq4AZnjDYXA", "1.AAEDAQAAAwEBCAAAAAGEq4AZaA3dmg"),
+    ("1.AAEBAQAAAwEBCAgAtbl2AYHvyroD8N0C9Q", "1.AAEDAQAAAwEBCAgAtbl2AYHvyroDmwZuUw"),
+];
+
 fn recordings() -> Vec<Value> {
     let files = fs::read_dir("../tests/golden").unwrap().map(Result::unwrap);
     let files = files.filter(|file| file.file_name().to_string_lossy().starts_with("cli-"));
     let text: String = files.map(|file| fs::read_to_string(file.path()).unwrap()).collect();
+    let text = CORRECTIONS.iter().fold(text, |text, (recorded, corrected)| text.replace(recorded, corrected));
     // Most lines are the same in several releases.
     text.lines().collect::<BTreeSet<_>>().into_iter().map(|line| serde_json::from_str(line).unwrap()).collect()
 }

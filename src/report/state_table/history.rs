@@ -50,7 +50,7 @@ pub fn captioned_run(table: &Table, search_result: Answer) -> Result<Run, String
     };
     match search_result {
         Answer::Found(found_history) => {
-            let chapter = |position, text| Chapter { position, text, choices: Vec::new(), right: None };
+            let chapter = |position, text| Chapter { position, text, ..Chapter::default() };
             let mut chapters = vec![chapter(0, label!("history-start"))];
             for episode in found_history.episodes() {
                 let text = caption(&episode).plain(&names);

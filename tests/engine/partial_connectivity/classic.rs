@@ -8,7 +8,7 @@ use raftwerk::scenario::{Run, Start};
 use raftwerk::session::Session;
 use raftwerk::sim::{Command, EventName, LinkConditions};
 
-const PLAIN: Rules = Rules { pre_vote: false, check_quorum: false, no_op: true };
+const PLAIN: Rules = Rules { pre_vote: false, check_quorum: false, no_op: true, no_op_on_demand: false };
 const PRE_VOTE: Rules = Rules { pre_vote: true, ..PLAIN };
 
 fn settings(rules: Rules) -> ClassicSettings {

@@ -249,11 +249,10 @@ fn log_marks_and_entry_answers_agree_with_the_current_and_later_logs() {
                     let state = logs.slot(id.index(), offset).state;
                     coverage.count(&format!("{state:?}"), true);
                     if state == SlotState::Committed {
-                        // If only stopped nodes know of the commit, the answer says that the entry *was* committed.
-                        let was_committed =
-                            matches!(claim, QuestionAnswer::WasCommitted { .. }) && sim.replica(id).is_none();
+                        // A KRaft leader that resigns forgets its high watermark. The table keeps what it has applied, and
+                        // the answer says that the entry *was* committed.
                         assert!(
-                            matches!(claim, QuestionAnswer::IsCommitted { .. }) || was_committed,
+                            matches!(claim, QuestionAnswer::IsCommitted { .. } | QuestionAnswer::WasCommitted { .. }),
                             "{context}: {claim:?}"
                         );
                     } else if state == SlotState::Superseded || is_superseded(sim, offset, entry) {

@@ -4,6 +4,7 @@ mod answers;
 mod claims;
 mod forecasts;
 mod kraft_behaviour;
+mod no_op;
 mod preview;
 pub mod random;
 mod recovery;

@@ -217,3 +217,16 @@ fn the_behaviour_is_pinned_for_every_kind_of_command() {
     let all: BTreeSet<String> = kinds.filter_map(|name| name.split(['.', ':']).next()).map(str::to_owned).collect();
     assert_eq!(pinned, all);
 }
+
+#[test]
+fn a_file_with_only_settings_is_a_new_run_with_the_current_behaviour() {
+    for (protocol, current) in
+        [(json!({ "classic": {} }), 3), (json!({ "classic": { "off": ["one_vote"] } }), 3), (json!({ "kraft": {} }), 4)]
+    {
+        let file = json!({ "format": 1, "protocol": protocol });
+        assert_eq!(outcome(&file), (current, None), "{file}");
+        let linked_run = Run::from_link(&open(&file).unwrap().run().to_link()).unwrap().unwrap();
+        assert_eq!(run_to_wire(&linked_run).behaviour, current, "{file}");
+        assert_eq!(outcome(&with(file, "behaviour", 1.into())), (1, None));
+    }
+}

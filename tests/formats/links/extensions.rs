@@ -2,7 +2,7 @@
 
 use crate::slow_disks::{set_durations, with_every_disk_action};
 use crate::unsynced::{commit, elected, lost_write, wait};
-use raftwerk::raft::{Family, ReplicaId};
+use raftwerk::raft::{Family, MemberChange, ReplicaId, ReplicaSet, StateMachineRequest};
 use raftwerk::scenario::Run;
 use raftwerk::session::Session;
 use raftwerk::sim::{Command, Durations, SyncMode};
@@ -56,6 +56,23 @@ fn with_failed_task() -> Session {
     session
 }
 
+/// A run whose leader has appended a no-op for a read, and defers a membership change. Its note hides the answer without
+/// a question mark.
+fn with_no_op_on_demand() -> Session {
+    let scenario = json!({
+        "format": 1,
+        "protocol": { "classic": { "rules": { "no_op_on_demand": true } } },
+        "chapters": [{ "position": "0", "text": "Predict the logs.", "hides_answer": true }],
+    });
+    let mut session = Session::from_run(Run::from_json(&scenario.to_string()).unwrap()).unwrap();
+    let (replica, nodes) = (ReplicaId(0), ReplicaSet::only(ReplicaId(4)));
+    assert!(session.elect(replica));
+    session.act(Command::Ask { replica, request: StateMachineRequest::Read { key: 0 } }).unwrap();
+    session.act(Command::ChangeMembers { replica, change: MemberChange::Remove, nodes }).unwrap();
+    assert!(session.sim().replica(replica).unwrap().has_deferred_change());
+    session
+}
+
 /// The golden runs, each with its line.
 pub fn golden() -> Vec<(String, Run)> {
     let open = |line: &str| (line.to_owned(), Run::from_link(line.split(' ').nth(1).unwrap()).unwrap().unwrap());
@@ -74,6 +91,7 @@ fn golden_links_give_the_same_runs_and_the_same_links() {
         ("set-durations-kraft", with_every_duration()),
         ("reseed-classic", reseeded()),
         ("fail-task-kraft", with_failed_task()),
+        ("no-op-on-demand-classic", with_no_op_on_demand()),
     ];
     for (name, session) in runs {
         if !text.contains(name) {

@@ -100,6 +100,7 @@ fn wanted() -> Vec<(String, Run)> {
     let chapter = |place: usize| Chapter {
         position: 10 * place as u64,
         text: format!("Chapter {place}"),
+        hides_answer: None,
         choices: (0..place).map(|choice| format!("Choice {choice}")).collect(),
         right: None,
     };

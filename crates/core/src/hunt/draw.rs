@@ -105,7 +105,12 @@ fn random_classic_settings(random: &mut Stream, replica_count: u8) -> ClassicSet
         batch: [1, 4, 16][draw_below(3) as usize],
         backtracking,
         refused: [WhenRefused::Waits, WhenRefused::StepsDown][draw_below(2) as usize],
-        rules: classic::Rules { pre_vote: draw_below(2) == 0, check_quorum, no_op: draw_below(2) == 0 },
+        rules: classic::Rules {
+            pre_vote: draw_below(2) == 0,
+            check_quorum,
+            no_op: draw_below(2) == 0,
+            no_op_on_demand: false,
+        },
         snapshot_every: [0, 5, 20][draw_below(3) as usize],
         snapshot_keep: [0, 3][draw_below(2) as usize],
         snapshot_chunks: [1, 4][draw_below(2) as usize],

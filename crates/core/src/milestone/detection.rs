@@ -12,6 +12,11 @@ fn is_edit(trace: &[TraceEvent]) -> bool {
     kinds.any(|kind| matches!(kind, TraceEventKind::Command(Command::Edit { .. } | Command::NumberEntries)))
 }
 
+fn appended_no_op(event: &TraceEvent) -> Option<Milestone> {
+    let TraceEventKind::Note(note) = event.kind else { return None };
+    Some(Milestone::NoOpAppended { node: event.replica, is_for_read: note.is_no_op_for_read()? })
+}
+
 impl Observation {
     /// Moves on by one event, and returns its milestones. Causes come before their effects.
     pub fn advance(&mut self, sim: &Sim, trace: &[TraceEvent]) -> Vec<Milestone> {
@@ -23,6 +28,7 @@ impl Observation {
         let mut milestones = Vec::new();
         if !is_edit {
             leadership::detect(&event, &mut milestones);
+            milestones.extend(trace.iter().find_map(appended_no_op));
             logs::detect(&event, &mut milestones);
             fates::detect(&event, &mut milestones);
             membership::detect(&event, &mut milestones);

@@ -187,6 +187,12 @@ pub enum Milestone {
         write: LogEntry,
     },
 
+    /// A leader has appended a no-op entry, because a request needs an entry from its term.
+    NoOpAppended {
+        node: ReplicaId,
+        /// Whether that request is a read. Otherwise it is a membership change.
+        is_for_read: bool,
+    },
     ReadWaits {
         read: Read,
         wait: ReadWait,

@@ -120,6 +120,7 @@ fn implies(result: &Milestone, step: &Milestone) -> bool {
         (ReadAnswered { request, .. } | ReadRefused { request }, ReadWaits { read, .. } | ReadConfirmed { read }) => {
             request.ticket == read.request.ticket
         }
+        (Milestone::NoOpAppended { node, is_for_read: true }, ReadWaits { read, .. }) => *node == read.held_by,
         (ReadWaits { read, wait }, ReadWaits { read: same, wait: earlier_wait }) => {
             read.request.ticket == same.request.ticket && wait > earlier_wait
         }

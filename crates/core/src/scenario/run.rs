@@ -27,7 +27,7 @@ pub struct Start {
 }
 
 /// A position in the run with a note or a question.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Chapter {
     /// The number of preceding steps.
     pub position: u64,
@@ -37,6 +37,15 @@ pub struct Chapter {
     pub choices: Vec<String>,
     /// The index of the correct choice, if the author has specified one.
     pub right: Option<u8>,
+    /// Whether the text is a question, whose answer is hidden at first. With `None`, any question mark makes it one.
+    pub hides_answer: Option<bool>,
+}
+
+impl Chapter {
+    #[must_use]
+    pub fn is_question(&self) -> bool {
+        !self.choices.is_empty() || self.hides_answer.unwrap_or_else(|| self.text.contains(['?', '？']))
+    }
 }
 
 /// One execution of a simulated cluster, as data: the settings, the seed and the actions that determine all its events,
@@ -125,6 +134,17 @@ impl Run {
         self.with_latest_behaviour()
     }
 
+    /// The run as it starts in a new sandbox: a [new run](Self::into_new_run) in which no read or membership change
+    /// waits for the user to write first.
+    #[must_use]
+    pub fn into_new_sandbox(self) -> Self {
+        let mut run = self.into_new_run();
+        if let ProtocolSettings::Classic(settings) = &mut run.protocol {
+            settings.rules.no_op_on_demand = true;
+        }
+        run
+    }
+
     /// Whether the run has any actions, progress or digest that a replay has to reproduce.
     fn is_recorded(&self) -> bool {
         !self.commands.is_empty() || self.digest.is_some() || (self.position, self.tasks) != (0, 0)
@@ -148,10 +168,15 @@ impl Run {
             || commands.any(|command| loses_entries(command) || is_extension(command))
     }
 
-    /// Selects the rules for a file that names no revision. They are usually left `Unspecified`, so that the replay can
-    /// find the revision that fits. A KRaft run with nothing to reproduce gets `V4`, and a Raft run with disabled rules
-    /// gets `Original`. These choices must stay when revisions are added, or existing files would change their meaning.
-    pub fn with_unspecified_behaviour(self) -> Self {
+    /// Selects the rules for a file that names no revision. A file with only settings is a new run, and gets the latest.
+    ///
+    /// The others are usually left `Unspecified`, so that the replay can find the revision that fits. A KRaft run with
+    /// nothing to reproduce gets `V4`, and a Raft run with disabled rules gets `Original`. These choices must stay when
+    /// revisions are added, or existing files would change their meaning.
+    pub(super) fn with_unspecified_behaviour(self) -> Self {
+        if !self.is_recorded() && self.plans.is_empty() {
+            return self.with_latest_behaviour();
+        }
         let kraft_revision = if self.is_recorded() { Behaviour::Unspecified } else { Behaviour::V4 };
         let raft_revision =
             if self.protocol.switched_off().is_empty() { Revision::Unspecified } else { Revision::Original };

@@ -85,18 +85,29 @@ impl Session {
         }
         let (step, at_us) = (self.position(), self.playhead_us);
         let branch = self.current_branch_state();
-        let sim_before = Arc::new(self.sim().clone());
-        self.act_without_undo(command)?;
+        self.act_in_place(command)?;
         self.push_undo(Edit::Act(command), Rc::clone(&branch));
         if starts_branch {
             self.start_branch(branch, step, at_us, Some(command));
         }
+        Ok(())
+    }
+
+    /// Like [`act`](Self::act), but discards the history after this moment and cannot be undone. It does not copy the
+    /// history, so its cost does not grow with the run.
+    ///
+    /// # Errors
+    /// [`ActError`] if the command is impossible. The session is then unchanged.
+    pub fn act_in_place(&mut self, command: Command) -> Result<(), ActError> {
+        validate_command("command", &command, self.sim().capacity())?;
+        let sim_before = Arc::new(self.sim().clone());
+        self.act_without_undo(command)?;
         self.before = Some(sim_before);
         Ok(())
     }
 
-    /// Runs a validated command at the playhead and discards the history after it. It does not copy the history, so its
-    /// cost does not grow with the number of commands.
+    /// Like [`act_in_place`](Self::act_in_place) for a validated command, but keeps no copy of the cluster
+    /// [before](Self::before) it.
     pub fn act_without_undo(&mut self, command: Command) -> Result<(), ActError> {
         self.check_capacity("command")?;
         // The user may have stopped within a step, after this many of its executor tasks.
@@ -173,6 +184,20 @@ impl Session {
         Ok(result)
     }
 
+    /// Like [`transaction`](Self::transaction), for a `change` that only steps and acts [in place](Self::act_in_place).
+    /// At the end of a run, it rewinds after a failure instead of copying the run first.
+    pub fn try_moves<T, E>(&mut self, change: impl FnOnce(&mut Self) -> Result<T, E>) -> Result<T, E> {
+        if self.has_future() || self.is_open() {
+            return self.transaction(change);
+        }
+        let (position, playhead_us) = (self.position(), self.playhead_us);
+        change(self).inspect_err(|_| {
+            self.seek(position);
+            self.forget_ahead();
+            self.set_playhead(playhead_us);
+        })
+    }
+
     /// A copy of a history lacks the trace of its open step. Running that step's tasks again restores it.
     fn replay_open_step(&mut self) {
         let position = self.position();
@@ -203,12 +228,7 @@ impl Session {
         let Some((&first_action, later_actions)) = actions.split_first() else { return Ok(()) };
         self.transaction(|session| {
             session.act(first_action)?;
-            for &action in later_actions {
-                validate_command("command", &action, session.sim().capacity())?;
-                let sim_before = Arc::new(session.sim().clone());
-                session.act_without_undo(action)?;
-                session.before = Some(sim_before);
-            }
+            later_actions.iter().try_for_each(|&command| session.act_in_place(command))?;
             // The first action has created the undo entry, but the last one describes it.
             if let (Some(undo_state), Some(&last_action)) = (session.undo_stack.last_mut(), later_actions.last()) {
                 undo_state.edit = Edit::Act(last_action);
@@ -262,7 +282,23 @@ impl Session {
         self.undo_stack.last().map(|undo_state| &undo_state.edit)
     }
 
-    /// The position at which that edit was made.
+    /// Whether the last edit is a command that lies ahead, because the user has rewound the run.
+    #[must_use]
+    pub fn is_last_edit_ahead(&self) -> bool {
+        matches!(self.to_undo(), Some(Edit::Act(_))) && self.undo_position() >= Some(self.position())
+    }
+
+    /// The latest command before this moment that can be undone, and the position at which it was given.
+    #[must_use]
+    pub fn last_past_act(&self) -> Option<(&Edit, u64)> {
+        self.undo_stack.iter().rev().find_map(|undo_state| {
+            let position = undo_state.branch.history.now().steps();
+            let is_in_past = self.past_actions().binary_search_by_key(&position, |action| action.step).is_ok();
+            (is_in_past && matches!(undo_state.edit, Edit::Act(_))).then_some((&undo_state.edit, position))
+        })
+    }
+
+    /// The position at which the edit that can be undone next was made.
     #[must_use]
     pub fn undo_position(&self) -> Option<u64> {
         self.undo_stack.last().map(|undo_state| undo_state.branch.history.now().steps())

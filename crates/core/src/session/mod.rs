@@ -14,6 +14,7 @@
 //! | `before_1_0` | Migrating a run of the preview release |
 //! | `branches` | Editing the past, undo and redo, and switching branches |
 //! | `saved` | Branches as runs, for storage |
+//! | `note` | The note or question that the user adds to a shared run |
 //! | `driver` | Steering a run from code |
 //! | `dry_run` | Doing so on a copy of the cluster |
 //! | `demonstration` | Branches in which a node is elected or an entry is overwritten |
@@ -36,6 +37,7 @@ mod lost_heartbeat;
 mod milestone_cache;
 mod milestones;
 mod moment;
+mod note;
 mod opening;
 mod recent;
 mod reserve;
@@ -49,6 +51,7 @@ pub use demonstration::Demonstration;
 pub(crate) use driver::{Budget, Driver};
 pub(crate) use dry_run::{DryRun, just_elected};
 pub use lost_heartbeat::{HeartbeatObstacle, LostHeartbeat};
+pub use note::{AuthorNote, NOTE_CHARS_MAX};
 pub use opening::{Difference, Opening};
 pub use saved::SavedBranch;
 pub(crate) use twins::{Twin, TwinKey};
@@ -85,6 +88,7 @@ pub struct Session {
     base: Run,
     /// The names of the nodes, sanitised for display.
     names: Vec<String>,
+    author_note: Option<AuthorNote>,
     history: History,
     playhead_us: u64,
     lost_flights: Vec<LostFlight>,
@@ -150,12 +154,13 @@ impl Session {
 
     /// Makes a node start an election, and runs until the election ends. Returns whether the node is the leader.
     pub fn elect(&mut self, id: ReplicaId) -> bool {
+        let has_started = self.sim().campaign(id).is_none_or(|event| self.act(Command::RunNow { event }).is_ok());
+        has_started && self.finish_election(id)
+    }
+
+    /// Runs until the election of a node ends. Returns whether the node is the leader.
+    pub fn finish_election(&mut self, id: ReplicaId) -> bool {
         let role_in = |sim: &Sim| sim.replica(id).map(|replica| replica.status().role);
-        if let Some(event) = self.sim().campaign(id)
-            && self.act(Command::RunNow { event }).is_err()
-        {
-            return false;
-        }
         for _ in 0..ELECTION_STEPS_MAX {
             if !matches!(role_in(self.sim()), Some(RoleKind::Candidate | RoleKind::Prospective)) || !self.step() {
                 break;
@@ -164,7 +169,7 @@ impl Session {
         role_in(self.sim()) == Some(RoleKind::Leader)
     }
 
-    /// The default session, which the page opens when there is no link.
+    /// The session of [`Run::newcomer`].
     #[must_use]
     pub fn newcomer() -> Self {
         let run = Run::newcomer();
@@ -179,6 +184,7 @@ impl Session {
         let mut session = Self {
             names: plain_names(&run.names),
             base: Run { commands: Vec::new(), plans: Vec::new(), ..run },
+            author_note: None,
             history,
             playhead_us,
             lost_flights: Vec::new(),

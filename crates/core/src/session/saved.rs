@@ -1,8 +1,8 @@
 //! Saves a session with all its [branches](super::branch), the alternative versions of its run. Each branch is stored
 //! as a [`Run`] of its own, and the replayed runs are joined into one session again. The undo history is not saved.
 
-use super::Session;
 use super::branch::{Branch, BranchHeader, Fork};
+use super::{AuthorNote, Session};
 use crate::scenario::Run;
 use crate::sim::History;
 use std::iter;
@@ -17,11 +17,13 @@ pub struct SavedBranch {
     /// The furthest position reached, which may be after the run's position.
     pub length: u64,
     pub run: Run,
+    /// It is the same in all branches of a session.
+    pub author_note: Option<AuthorNote>,
 }
 
 impl From<Run> for SavedBranch {
     fn from(run: Run) -> Self {
-        Self { id: 0, name: String::new(), fork: None, length: 0, run }
+        Self { id: 0, name: String::new(), fork: None, length: 0, run, author_note: None }
     }
 }
 
@@ -34,6 +36,7 @@ impl Session {
             fork: header.fork,
             length: history.end(),
             run: self.run_of(history, playhead_us),
+            author_note: self.author_note.clone(),
         };
         let other_branches =
             self.other_branches.iter().map(|branch| save(&branch.header, &branch.history, branch.playhead_us));
@@ -45,6 +48,7 @@ impl Session {
         self.branch_header =
             BranchHeader { id: saved_branch.id, name: saved_branch.name.clone(), fork: saved_branch.fork };
         self.next_branch_id = saved_branch.id + 1;
+        self.author_note.clone_from(&saved_branch.author_note);
         self
     }
 

@@ -124,6 +124,7 @@ impl ProtocolSettings {
                 if settings.newcomers.is_empty()
                     && settings.snapshot_every == 0
                     && settings.reads == classic::Reads::Index
+                    && !settings.rules.no_op_on_demand
                     && settings.options.has_pipelining()
                     && settings.options.revision() != classic::Revision::Repairing =>
             {
@@ -132,6 +133,12 @@ impl ProtocolSettings {
             Self::KRaft(_) | Self::Classic(_) => return None,
         };
         self.switched_off().is_empty().then_some(preview)
+    }
+
+    /// Whether a leader appends a no-op entry once a read or a membership change needs an entry from its term.
+    #[must_use]
+    pub const fn has_no_op_on_demand(&self) -> bool {
+        matches!(self, Self::Classic(settings) if settings.rules.no_op_on_demand)
     }
 
     /// Whether a leader can be asked to resign, which only KRaft supports.
@@ -349,6 +356,12 @@ impl AnyReplica {
     #[must_use]
     pub fn transfer_target(&self) -> Option<ReplicaId> {
         self.classic()?.transfer_target()
+    }
+
+    /// Whether a leader has accepted a membership change that waits for the commit of an entry from its own term.
+    #[must_use]
+    pub fn has_deferred_change(&self) -> bool {
+        self.classic().is_some_and(ClassicReplica::has_deferred_change)
     }
 
     /// The nodes that a leader has agreed to make voters, but has not put into a configuration yet.

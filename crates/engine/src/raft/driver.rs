@@ -25,7 +25,8 @@ use super::request::{Fault, ShutdownOutcome, UserRequest};
 use super::task::{Task, TaskError, TaskKind};
 use crate::executor::{DequeuedTask, EventExecutor, MICROS_PER_MILLI, MockEventExecutor, MockTime, Rejected, TaskId};
 
-/// The most tasks that one client may run at one instant. Any more are reported as [`Fault::TaskLoop`].
+/// The most tasks that one client may run at one instant without a new input. Any more are reported as
+/// [`Fault::TaskLoop`].
 pub const TASKS_AT_ONCE_MAX: u32 = 10_000;
 
 /// The default timeout of a graceful shutdown, in microseconds. Kafka's driver also uses 5,000 ms.
@@ -83,8 +84,11 @@ pub struct RaftClientDriver<X> {
     state: DriverState,
     /// The time of the last task, in microseconds.
     last_task_us: u64,
-    /// The number of tasks that ran at `last_task_us`. A count above [`TASKS_AT_ONCE_MAX`] indicates an infinite loop.
+    /// The number of tasks that ran at `last_task_us`.
     tasks_at_instant: u32,
+    /// How many of those ran since the last message or command. A count above [`TASKS_AT_ONCE_MAX`] indicates an infinite
+    /// loop.
+    tasks_since_input: u32,
     /// The most recent task, which is kept only for display.
     last_completed: Option<CompletedTask>,
 }
@@ -93,7 +97,14 @@ impl<X: EventExecutor<Task>> RaftClientDriver<X> {
     /// Creates a driver. The client does not poll until [`start`](Self::start) is called.
     #[must_use]
     pub const fn new(client: RaftClient<X>) -> Self {
-        Self { client, state: DriverState::Running, last_task_us: 0, tasks_at_instant: 0, last_completed: None }
+        Self {
+            client,
+            state: DriverState::Running,
+            last_task_us: 0,
+            tasks_at_instant: 0,
+            tasks_since_input: 0,
+            last_completed: None,
+        }
     }
 
     /// Queues the first state poll, without running it. The client schedules all later ones itself.
@@ -155,6 +166,11 @@ impl<X: EventExecutor<Task>> RaftClientDriver<X> {
         self.after_task(kind, result, env, faults)
     }
 
+    /// Tells the driver that the following tasks are caused by a user's command, and so are no part of a loop.
+    pub(crate) const fn note_command(&mut self) {
+        self.tasks_since_input = 0;
+    }
+
     /// Counts the task towards [`TASKS_AT_ONCE_MAX`]. Stops the client if it has exceeded that limit, reported a fatal
     /// error or finished a shutdown. Returns the fatal error if there is one, and otherwise `result`.
     #[inline(always)]
@@ -166,9 +182,12 @@ impl<X: EventExecutor<Task>> RaftClientDriver<X> {
         faults: &mut dyn FaultHandler,
     ) -> Result<Option<u64>, TaskError> {
         let now_us = self.client.executor().now_us();
-        self.tasks_at_instant = if self.last_task_us == now_us { self.tasks_at_instant + 1 } else { 1 };
+        let is_same_instant = self.last_task_us == now_us;
+        let is_message = matches!(kind, TaskKind::Message(_) | TaskKind::Arrival(_));
+        self.tasks_at_instant = if is_same_instant { self.tasks_at_instant + 1 } else { 1 };
+        self.tasks_since_input = if is_same_instant && !is_message { self.tasks_since_input + 1 } else { 1 };
         self.last_task_us = now_us;
-        if self.tasks_at_instant > TASKS_AT_ONCE_MAX || env.effects.fault.is_some() || self.client.ended().is_some() {
+        if self.tasks_since_input > TASKS_AT_ONCE_MAX || env.effects.fault.is_some() || self.client.ended().is_some() {
             self.stop_client(kind, env, faults)?;
         }
         result
@@ -183,7 +202,7 @@ impl<X: EventExecutor<Task>> RaftClientDriver<X> {
         env: &mut Environment<'_>,
         faults: &mut dyn FaultHandler,
     ) -> Result<(), TaskError> {
-        if self.tasks_at_instant > TASKS_AT_ONCE_MAX {
+        if self.tasks_since_input > TASKS_AT_ONCE_MAX {
             env.effects.fault.get_or_insert(Fault::TaskLoop);
         }
         if let Some(fault) = env.effects.fault.take() {

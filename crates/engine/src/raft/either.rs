@@ -176,9 +176,19 @@ impl AnyNote {
         use kraft::note::Note as Kafka;
         matches!(
             self,
-            Self::Classic(Raft::Took { .. } | Raft::NoOp { .. } | Raft::Appended { .. })
+            Self::Classic(Raft::Took { .. } | Raft::NoOp { .. } | Raft::NoOpOnDemand { .. } | Raft::Appended { .. })
                 | Self::KRaft(Kafka::Drained { .. } | Kafka::LeaderChangeAppended { .. } | Kafka::Appended { .. })
         )
+    }
+
+    /// If a leader has appended a no-op entry for a request, whether that request is a read.
+    #[must_use]
+    pub const fn is_no_op_for_read(&self) -> Option<bool> {
+        if let Self::Classic(classic::note::Note::NoOpOnDemand { is_for_read, .. }) = self {
+            Some(*is_for_read)
+        } else {
+            None
+        }
     }
 
     /// Whether the note records that a pre-vote was granted, rejected or counted.

@@ -4,7 +4,6 @@
 //! The types mirror the JSON files in `lessons/`, whose fields `docs/maintaining/lessons.md` describes.
 
 use crate::files::Site;
-use crate::files::Site;
 use anyhow::{Context, Result};
 use serde::Deserialize;
 use serde::de::DeserializeOwned;

@@ -61,7 +61,7 @@ impl Page {
             PageMsg::SwitchProtocol(family) => {
                 let initial_run = self.context().run_at_start();
                 if initial_run.protocol.family() != family {
-                    self.begin_run(with_protocol(&initial_run, family), environment);
+                    self.begin_run(with_protocol(&initial_run, family).into_new_sandbox(), environment);
                 }
             }
             PageMsg::StateEditor(msg) => self.edit_table(msg, environment),

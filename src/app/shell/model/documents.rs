@@ -22,6 +22,7 @@ use crate::app::stage::saved_runs::model::current::Source;
 use crate::document::input::{self, Document};
 use crate::lesson::Lesson;
 use crate::lesson::walkthrough::{Step, Walkthrough};
+use crate::scenario::Run;
 use crate::scenario::link::LinkError;
 use crate::session::Session;
 use crate::setup::Table;
@@ -45,9 +46,9 @@ impl Page {
     ) -> Result<bool, LinkError> {
         let Some(document) = input::document(text)? else { return Ok(false) };
         let first_session = match &document {
-            Document::Walkthrough(walkthrough) => {
-                walkthrough.first_moment().map_or_else(|| Ok(Session::newcomer()), Step::open)?
-            }
+            Document::Walkthrough(walkthrough) => walkthrough
+                .first_moment()
+                .map_or_else(|| Ok(Session::from_run(Run::newcomer().into_new_sandbox())?), Step::open)?,
             Document::Table(table) => Session::from_run(table.settings().at_start(0))?,
         };
         self.notice = None;

@@ -111,6 +111,7 @@ impl Page {
             }
             Effect::Branches(msg) => self.control().update_branches(msg, environment),
             Effect::Rename(title) => self.control().rename_run(title, environment),
+            Effect::SetNote(note) => self.control().set_note(note, environment),
             Effect::Lesson(LessonMsg::Resume) => self.resume_lesson(environment),
             Effect::Lesson(msg) => {
                 self.view_state.explained = None;

@@ -8,7 +8,6 @@ use super::source::interface::{Side, Source};
 use crate::app::common::model::route::Route;
 use crate::app::panels::protocol_view::model::contents::Widths;
 use crate::app::panels::protocol_view::model::workspace::Arrangement;
-use crate::app::panels::share::model::links::question_chapter;
 use crate::app::stage::callout::view::content::Callout;
 use crate::app::stage::cluster::view::arrows::{DETAILED_NODES_MAX, MessageDetails};
 use crate::app::stage::cluster::view::badges::Badges;
@@ -23,7 +22,7 @@ use crate::app::stage::node_table::view::width::TableWidth;
 use crate::app::stage::playback::model::moment::ExactMoment;
 use crate::app::stage::playback::model::player::PlaybackState;
 use crate::app::stage::run::model::context::RunContext;
-use crate::app::stage::run::model::ending::{RunIdentity, is_note};
+use crate::app::stage::run::model::ending::RunIdentity;
 use crate::app::stage::run::model::lesson_player::LessonPlayer;
 use crate::app::stage::run::model::live_question::LiveQuestion;
 use crate::app::stage::run::model::protocol_view::Pane;
@@ -164,7 +163,7 @@ fn present_question(page: &Page, session: &Session) -> Option<LiveQuestion> {
     }
     let position = session.position();
     let unanswered = page.context().asked_question().filter(|question| question.position >= position);
-    let chapter = question_chapter(position, &page.view_state.question_draft).or_else(|| unanswered.cloned())?;
+    let chapter = session.author_note().map_or_else(|| unanswered.cloned(), |note| note.to_chapter(position))?;
     let moment = ExactMoment::of(session);
     Some(LiveQuestion {
         shows_code: false,
@@ -185,7 +184,7 @@ impl Slide {
         let Some(question) = present_question(page, page.session()?) else {
             return Self::in_context(page, page.context());
         };
-        if is_note(&question.chapter) {
+        if !question.chapter.is_question() {
             let slide = Self::in_context(page, page.context())?;
             let text =
                 SlideText { headline: note_text(&question.chapter), body: slide.text.headline, ..SlideText::default() };

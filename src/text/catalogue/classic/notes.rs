@@ -260,6 +260,10 @@ pub fn describe(phrases: Phrases, node: ReplicaId, note: &Note) -> Sentence {
         Note::KeepsLeading { to } => tr!(for phrases, "raft-transfer-aborted", node, to).by("D §3.10"),
         Note::PassedOn { to } => tr!(for phrases, "raft-forwarded", node, to).by("D §3.10"),
         Note::AsksForReadIndex { to } => tr!(for phrases, "raft-asks-for-read-index", node, to).by("D §6.4"),
+        Note::NoOpOnDemand { index, is_for_read } => {
+            let message_id = if is_for_read { "raft-no-op-for-read" } else { "raft-no-op-for-change" };
+            tr!(for phrases, message_id, node, index = index_name(index)).by("Raft §8")
+        }
         Note::ReadWaits => tr!(for phrases, "raft-read-waits", node).by("D §6.4"),
         Note::Answered { answer: response } => describe_client_response(phrases, node, response),
     };

@@ -23,6 +23,7 @@ pub fn explain(phrases: Phrases, note: &Note) -> &'static str {
         // Another node is the leader of the same term.
         Note::Rival { .. } => phrases.label("raft-why-election-safety"),
         // A leader appended a client's commands, or its no-op entry.
+        Note::NoOpOnDemand { .. } => phrases.label("raft-why-no-op"),
         Note::Took { .. } | Note::NoOp { .. } => phrases.label("raft-why-append-only"),
         // A follower accepted a request, with or without new entries.
         Note::Appended { .. } | Note::InStep { .. } => phrases.label("raft-why-consistency-check"),

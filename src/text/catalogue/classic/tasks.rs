@@ -9,7 +9,10 @@ pub fn summarise(phrases: Phrases, note: Note) -> Option<Sentence> {
     let last_entry = |end_offset: u64| Some(phrases.entry(end_offset.checked_sub(1)?));
     Some(match note {
         Note::Counted { granted: true, have, need, .. } => tr!(for phrases, "executor-did-count", have, need),
-        Note::Appended { last: index, .. } | Note::Took { index, .. } | Note::NoOp { index } => {
+        Note::Appended { last: index, .. }
+        | Note::Took { index, .. }
+        | Note::NoOp { index }
+        | Note::NoOpOnDemand { index, .. } => {
             tr!(for phrases, "executor-did-append", entry = last_entry(index)?)
         }
         Note::Committed { to, .. } => tr!(for phrases, "executor-did-commit", entry = last_entry(to)?),

@@ -664,6 +664,7 @@ fn protocol_out(protocol: &ProtocolSettings) -> wire::Protocol {
                 pre_vote: raft.rules.pre_vote,
                 check_quorum: raft.rules.check_quorum,
                 no_op: raft.rules.no_op,
+                no_op_on_demand: raft.rules.no_op_on_demand,
             },
             newcomers: raft.newcomers.iter().map(display_number).collect(),
             snapshot_every: raft.snapshot_every,
@@ -790,6 +791,7 @@ fn protocol_in(protocol: wire::Protocol, behaviour: u16) -> Result<ProtocolSetti
                 pre_vote: raft.rules.pre_vote,
                 check_quorum: raft.rules.check_quorum,
                 no_op: raft.rules.no_op,
+                no_op_on_demand: raft.rules.no_op_on_demand,
             },
             newcomers: nodes_in("protocol.classic.newcomers", &raft.newcomers)?,
             snapshot_every: raft.snapshot_every,
@@ -835,11 +837,12 @@ pub(in crate::scenario) fn run_out(run: &Run) -> wire::Scenario {
         wire::Placed { step: Big(step), tasks, at_us: Big(at_us), command, is_planned, check }
     };
     let plan = |&Plan { at_us, command: action }: &Plan| wire::Plan { at_us: Big(at_us), command: command_out(action) };
-    let chapter = |Chapter { position, text, choices, right }: &Chapter| wire::Chapter {
+    let chapter = |Chapter { position, text, choices, right, hides_answer }: &Chapter| wire::Chapter {
         position: Big(*position),
         text: text.clone(),
         choices: choices.clone(),
         right: *right,
+        hides_answer: *hides_answer,
     };
     wire::Scenario {
         format: FORMAT,
@@ -909,6 +912,7 @@ pub(in crate::scenario) fn run_in(scenario: wire::Scenario) -> Result<Run, Input
         text: chapter.text,
         choices: chapter.choices,
         right: chapter.right,
+        hides_answer: chapter.hides_answer,
     };
     let start = |(index, start): (usize, &wire::Start)| start_in(&format!("starts[{index}]"), start);
     let mut extensions = Extensions::default();

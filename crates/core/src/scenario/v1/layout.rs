@@ -123,6 +123,7 @@ sparse! {
         PreVote(pre_vote: bool),
         CheckQuorum(check_quorum: bool),
         NoOp(no_op: bool),
+        NoOpOnDemand(no_op_on_demand: bool),
     }
 }
 
@@ -206,6 +207,8 @@ enum Section {
     Right(#[serde(deserialize_with = "at_most::<1_000, _, _>")] Vec<(u32, u8)>),
     Disk(Vec<DiskOption>),
     ReserveNodes(u8),
+    /// The index of each chapter that says whether it hides its answer, and whether it does.
+    HidesAnswer(#[serde(deserialize_with = "at_most::<1_000, _, _>")] Vec<(u32, bool)>),
 }
 
 impl Section {
@@ -223,6 +226,7 @@ impl Section {
             Self::Right(_) => 9,
             Self::Disk(_) => 10,
             Self::ReserveNodes(_) => 11,
+            Self::HidesAnswer(_) => 12,
         }
     }
 }
@@ -382,6 +386,11 @@ fn into_layout(scenario: wire::Scenario) -> Layout {
     add_if(!plan_time_deltas.is_empty(), Section::Plans(Plans { times: plan_time_deltas, commands: planned_commands }));
     let correct_choices: Vec<(u32, u8)> =
         chapters.iter().enumerate().filter_map(|(index, chapter)| Some((index_u32(index), chapter.right?))).collect();
+    let hiding_choices: Vec<(u32, bool)> = chapters
+        .iter()
+        .enumerate()
+        .filter_map(|(index, chapter)| Some((index_u32(index), chapter.hides_answer?)))
+        .collect();
     let chapter =
         |chapter: wire::Chapter| Chapter { position: chapter.position.0, text: chapter.text, choices: chapter.choices };
     add_if(!chapters.is_empty(), Section::Chapters(chapters.into_iter().map(chapter).collect()));
@@ -392,6 +401,7 @@ fn into_layout(scenario: wire::Scenario) -> Layout {
     add_if(!correct_choices.is_empty(), Section::Right(correct_choices));
     add_if(!disk.is_default(), Section::Disk(DiskOption::of(&disk)));
     add_if(reserve_nodes > 0, Section::ReserveNodes(reserve_nodes));
+    add_if(!hiding_choices.is_empty(), Section::HidesAnswer(hiding_choices));
     let protocol = match protocol {
         wire::Protocol::Kraft(kraft) => Protocol::Kraft(KRaftOption::of(&kraft), KRaftRule::of(&kraft.rules)),
         wire::Protocol::Classic(classic) => {
@@ -435,6 +445,7 @@ fn into_scenario(layout: Layout) -> Option<wire::Scenario> {
         view: wire::View::default(),
     };
     let mut correct_choices = Vec::new();
+    let mut hiding_choices = Vec::new();
     for section in layout.sections {
         match section {
             Section::Title(title) => scenario.title = title,
@@ -456,12 +467,14 @@ fn into_scenario(layout: Layout) -> Option<wire::Scenario> {
                     text,
                     choices,
                     right: None,
+                    hides_answer: None,
                 };
                 scenario.chapters = chapters.into_iter().map(chapter).collect();
             }
             Section::Disk(options) => options.into_iter().for_each(|option| option.set(&mut scenario.disk)),
             Section::ReserveNodes(count) => scenario.reserve_nodes = count,
             Section::Right(choices) => correct_choices = choices,
+            Section::HidesAnswer(choices) => hiding_choices = choices,
             Section::Moment { position, tasks, playhead_us, digest } => {
                 let (position, playhead_us) = (Big(position), Big(playhead_us));
                 scenario.view = wire::View { position, tasks, playhead_us, digest };
@@ -470,6 +483,9 @@ fn into_scenario(layout: Layout) -> Option<wire::Scenario> {
     }
     for (chapter_index, choice) in correct_choices {
         scenario.chapters.get_mut(chapter_index as usize)?.right = Some(choice);
+    }
+    for (chapter_index, hides_answer) in hiding_choices {
+        scenario.chapters.get_mut(chapter_index as usize)?.hides_answer = Some(hides_answer);
     }
     Some(scenario)
 }

@@ -193,6 +193,9 @@ pub struct ClassicRules {
     pub check_quorum: bool,
     /// A leader appends a no-op entry at the start of its term.
     pub no_op: bool,
+    /// A leader without an entry from its own term appends a no-op entry once a read or a membership change needs one.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub no_op_on_demand: bool,
 }
 
 /// The settings of the paper's Raft. Times are in milliseconds.
@@ -1030,6 +1033,9 @@ pub struct Chapter {
     /// The index of the correct choice, from 0.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub right: Option<u8>,
+    /// Whether the text is a question, whose answer is hidden at first. By default, a question mark makes it one.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub hides_answer: Option<bool>,
 }
 
 /// The moment at which the run opens.

@@ -59,12 +59,9 @@ impl ClassicReplica {
         if self.options.enforces(Rule::ConfigFromLog) { latest } else { self.members.as_of(self.commit_index).1 }
     }
 
-    /// The new voters that are catching up.
-    fn joining(&self) -> ReplicaSet {
-        match &self.extensions.change {
-            Some(Change::CatchingUp { joiners, .. }) => joiners.iter().map(|(id, _)| id).collect(),
-            Some(Change::Appended) | None => ReplicaSet::default(),
-        }
+    /// Whether a leader has accepted a change that waits for the commit of an entry from its own term.
+    pub(crate) const fn has_deferred_change(&self) -> bool {
+        matches!(self.extensions.change, Some(Change::Deferred { .. }))
     }
 
     /// Updates the voters, and the nodes to which a leader replicates, from the current configuration. A leader drops
@@ -81,8 +78,11 @@ impl ClassicReplica {
         self.voters = self.options.with_election_quorum(voters);
         let own_id = ReplicaSet::only(self.id);
         // The configuration in effect differs from the latest one only if `Rule::ConfigFromLog` is disabled.
-        self.receivers =
-            configuration.all().union(self.members.latest_configuration().all()).union(self.joining()).without(own_id);
+        self.receivers = configuration
+            .all()
+            .union(self.members.latest_configuration().all())
+            .union(self.joining_nodes())
+            .without(own_id);
         let next_index = self.last_index() + 1;
         let Role::Leader { progress, .. } = &mut self.role else { return };
         let initial = Progress::unknown(next_index);
@@ -135,19 +135,20 @@ impl ClassicReplica {
             ["index" = index, "commitIndex" = self.commit_index],
             ["joint" = current.is_joint()]
         );
-        let joining = self.joining();
+        let joining = self.joining_nodes();
         if !is_settled && self.options.enforces(Rule::OneChange)
             || !check!(rulebook::NO_CATCH_UP, joining.is_empty(), ["catchingUp" = joining])
+            || self.has_deferred_change()
         {
             return Err(ChangeError::Busy.into());
         }
-        // The leader must have committed an entry from its own term.
-        if !check!(
+        // The leader must have committed an entry from its own term. If it may append a no-op, the change waits for that.
+        let is_too_early = !check!(
             rulebook::CHANGE_AFTER_COMMIT,
             self.commit_index >= first_index,
             ["commitIndex" = self.commit_index, "firstIndexOfTerm" = first_index]
-        ) && self.options.enforces(Rule::ChangeAfterOwnEntry)
-        {
+        ) && self.options.enforces(Rule::ChangeAfterOwnEntry);
+        if is_too_early && !cx.settings.rules.no_op_on_demand {
             return Err(ChangeError::NothingCommitted.into());
         }
         // The change must alter something, and at least one voter must remain. Without joint consensus, it can affect
@@ -169,10 +170,20 @@ impl ClassicReplica {
         if self.extensions.transfer.is_some() {
             self.abort_transfer(cx);
         }
-        let new_voters = next.voters.without(current.voters);
+        if is_too_early {
+            self.extensions.change = Some(Change::Deferred { next });
+            self.append_no_op_if_needed(cx);
+        } else {
+            self.begin_change(next, cx);
+        }
+        Ok(None)
+    }
+
+    /// Lets the new voters of an accepted change catch up or, if there are none, appends its configuration.
+    fn begin_change(&mut self, next: Configuration, cx: &mut Cx<'_>) {
+        let new_voters = next.voters.without(self.members.latest_configuration().voters);
         if new_voters.is_empty() || !self.options.enforces(Rule::CatchUp) {
-            self.append_change(next, cx);
-            return Ok(None);
+            return self.append_change(next, cx);
         }
         let joiner = CatchUpProgress {
             slow_rounds: 0,
@@ -192,7 +203,6 @@ impl ClassicReplica {
         for id in new_voters.iter() {
             self.end_catch_up_rounds(id, cx);
         }
-        Ok(None)
     }
 
     /// Appends the first configuration of a change, which is the joint configuration C_old,new for
@@ -264,7 +274,7 @@ impl ClassicReplica {
 
     /// Aborts a change because a new voter has not caught up. No configuration has been appended yet.
     pub(super) fn abort_change(&mut self, cx: &mut Cx<'_>) {
-        applied!(rulebook::CATCH_UP_FAILED, ["catchingUp" = self.joining()]);
+        applied!(rulebook::CATCH_UP_FAILED, ["catchingUp" = self.joining_nodes()]);
         cx.disarm(&mut self.timers, CATCH_UP);
         self.extensions.change = None;
         cx.note(Note::ChangeEnded { how: ChangeEnd::TimedOut });
@@ -286,6 +296,12 @@ impl ClassicReplica {
             if self.extensions.transfer.is_none() {
                 applied!(rulebook::LEAVE_JOINT, ["index" = index, "commitIndex" = self.commit_index]);
                 self.append_configuration(Configuration { old: ReplicaSet::default(), ..latest }, cx);
+            }
+            return;
+        }
+        if let Some(Change::Deferred { next }) = self.extensions.change {
+            if self.extensions.transfer.is_none() {
+                self.begin_change(next, cx);
             }
             return;
         }

@@ -15,7 +15,6 @@ use super::state::{Role, Tally};
 use super::variant::Variant;
 use crate::raft::checks::{applied, check, check_votes};
 use crate::raft::ids::{ById, ReplicaId, ReplicaSet};
-use crate::raft::log::Payload;
 use crate::raft::projection::RoleKind;
 
 impl ClassicReplica {
@@ -87,8 +86,9 @@ impl ClassicReplica {
         assert_eq!(self.role.kind(), RoleKind::Candidate, "only a candidate becomes the leader");
         self.enter_leader_role(self.last_index() + 1, cause, cx);
         if cx.settings.rules.no_op {
-            self.append_no_op(cx);
+            self.append_no_op(Note::NoOp { index: self.last_index() + 1 }, cx);
         }
+        self.append_no_op_if_needed(cx);
         // A sole voter commits its no-op without any response.
         self.advance_commit(cx);
     }
@@ -105,14 +105,6 @@ impl ClassicReplica {
         cx.arm(&mut self.timers, HEARTBEAT, 0);
         self.ensure_quorum_timer(cx);
         self.note_role(Some(old_role), cause, cx);
-    }
-
-    /// Appends a no-op entry at the start of the term. Committing it also commits the entries of earlier terms (§8).
-    fn append_no_op(&mut self, cx: &mut Cx<'_>) {
-        self.log.append_batch(self.current_term, &[Payload::NoOp]);
-        cx.persist();
-        applied!(rulebook::NO_OP, ["index" = self.last_index()]);
-        cx.note(Note::NoOp { index: self.last_index() });
     }
 
     /// Handles the election timeout of a node that is not a voter, which only resets its election timer (dissertation

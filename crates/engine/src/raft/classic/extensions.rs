@@ -25,6 +25,8 @@ pub struct CatchUpProgress {
 /// The phase of a membership change in progress.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Change {
+    /// The change begins once the leader has committed an entry from its own term.
+    Deferred { next: Configuration },
     /// The new voters are catching up.
     CatchingUp {
         /// The configuration to append once they have caught up.
@@ -79,6 +81,10 @@ impl LeaderExtensions {
         match change {
             None => out.u8(0),
             Some(Change::Appended) => out.u8(1),
+            Some(Change::Deferred { next }) => {
+                out.u8(3);
+                next.encode(out);
+            }
             Some(Change::CatchingUp { next, joiners }) => {
                 out.u8(2);
                 next.encode(out);

@@ -50,6 +50,7 @@ mod install;
 mod leader_state;
 mod members;
 pub(super) mod message;
+mod no_op;
 pub(super) mod note;
 mod options;
 mod pre_vote;

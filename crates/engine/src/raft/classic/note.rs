@@ -264,6 +264,12 @@ pub enum Note {
     ReadWaits,
     /// The node responded to a client.
     Answered { answer: ClientResponse },
+    /// A leader appended a no-op as the first entry of its term, because a request needs such an entry (§8).
+    NoOpOnDemand {
+        index: u64,
+        /// Whether that request is a read. Otherwise it is a membership change.
+        is_for_read: bool,
+    },
 }
 
 impl Note {
@@ -299,6 +305,7 @@ impl Note {
             Self::Members { .. } | Self::ChangeEnded { .. } | Self::CatchingUp { .. } => (NoteCategory::Voters, 8),
             Self::HandsOver { .. } | Self::ToldToStand { .. } | Self::KeepsLeading { .. } => (NoteCategory::Request, 8),
             Self::Answered { .. } | Self::ReadWaits => (NoteCategory::Request, 8),
+            Self::NoOpOnDemand { .. } => (NoteCategory::Log, 8),
             Self::SnapshotTaken { .. }
             | Self::ChunkSent { .. }
             | Self::ChunkStored { .. }

@@ -22,7 +22,7 @@ pub enum Revision {
     /// `behaviour` 3: a leader resends the entries that a follower has lost.
     Repairing,
     /// The scenario file has no `behaviour`. Nodes behave as under `Repairing`. If `Original` gives the same result,
-    /// the run is saved as `Original`, so that earlier releases can open it.
+    /// the run is saved as `Original`.
     Unspecified,
 }
 

@@ -77,7 +77,8 @@ impl ClassicReplica {
             self.extensions.reads.push(Read { reader: Reader::Client { ticket, key }, index_and_round: None });
             self.serve_reads(cx);
             // A read gets no read index until the leader has committed an entry from its own term.
-            if self.extensions.reads.iter().any(|read| read.index_and_round.is_none()) {
+            let is_waiting = self.extensions.reads.iter().any(|read| read.index_and_round.is_none());
+            if is_waiting && !self.append_no_op_if_needed(cx) {
                 cx.note(Note::ReadWaits);
             }
         } else if let Some(leader) = self.known_leader() {
@@ -233,6 +234,7 @@ impl ClassicReplica {
         if self.check_is_leader() {
             self.extensions.reads.push(Read { reader: Reader::Follower { id: from, ticket }, index_and_round: None });
             self.serve_reads(cx);
+            self.append_no_op_if_needed(cx);
         } else {
             cx.send(from, ClassicMessage::ReadIndexResponse { ticket, index: None });
         }

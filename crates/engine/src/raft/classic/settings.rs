@@ -57,6 +57,8 @@ pub struct Rules {
     pub check_quorum: bool,
     /// A new leader immediately appends a no-op entry (§8).
     pub no_op: bool,
+    /// A leader without an entry from its own term appends a no-op entry once a read or a membership change needs one.
+    pub no_op_on_demand: bool,
 }
 
 /// The settings that all nodes of a Raft cluster share. Timeouts are whole milliseconds.

@@ -110,6 +110,7 @@ impl ClassicReplica {
             cx.note(Note::KeepsLeading { to });
             // If C_old,new was committed during the transfer, the leader has yet to append C_new.
             self.continue_change(cx);
+            self.append_no_op_if_needed(cx);
         }
     }
 

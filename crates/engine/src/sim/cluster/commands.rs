@@ -40,6 +40,11 @@ impl Sim {
         self.check_command(at_us, &command)?;
         self.begin_step(at_us);
         self.trace(command.place(), TraceEventKind::Command(command));
+        for member in &mut self.members {
+            if let Member::Up(driver) = member {
+                driver.note_command();
+            }
+        }
         match self.execute(command) {
             Some(affected) => self.finish_step(affected),
             None => self.end_step(),

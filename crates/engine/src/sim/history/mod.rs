@@ -376,14 +376,17 @@ impl History {
     fn truncate(&mut self, last_kept_step: u64) {
         self.furthest_step = self.sim.steps();
         self.furthest_us = self.sim.now_us();
-        self.marks.retain(|mark| mark.step <= last_kept_step);
         self.marked_step = self.marked_step.min(last_kept_step);
-        let last = self.marks.iter().rev().find_map(|mark| match mark.kind {
-            MarkKind::Committed { end } => Some(end),
-            _ => None,
-        });
-        self.committed_end = last.unwrap_or(0);
-        self.checkpoints.retain(|checkpoint| checkpoint.steps() <= last_kept_step);
+        self.checkpoints.truncate(self.checkpoints.partition_point(|checkpoint| checkpoint.steps() <= last_kept_step));
+        let kept_count = self.marks.partition_point(|mark| mark.step <= last_kept_step);
+        if kept_count < self.marks.len() {
+            self.marks.truncate(kept_count);
+            let last_commit = self.marks.iter().rev().find_map(|mark| match mark.kind {
+                MarkKind::Committed { end } => Some(end),
+                _ => None,
+            });
+            self.committed_end = last_commit.unwrap_or(0);
+        }
     }
 
     /// Discards the run after the current position: its marks, its checkpoints and the actions that the user performed
@@ -470,13 +473,14 @@ impl History {
         let start = &self.checkpoints[usable.saturating_sub(1)];
         // The copy needs no plans, because those that ran are among the recorded actions. The `u64::MAX` values prevent
         // the copy from taking checkpoints and collecting marks.
+        let actions = &self.actions[self.actions.partition_point(|placed| placed.step < start.steps())..];
         let mut copy = Self {
             sim: Sim::clone(start),
             checkpoints: vec![Arc::clone(start)],
             spacing: u64::MAX,
             previous_state: None,
-            actions: self.actions.clone(),
-            performed: self.actions.partition_point(|placed| placed.step < start.steps()),
+            actions: actions[..actions.partition_point(|placed| placed.step <= last)].to_vec(),
+            performed: 0,
             plans: VecDeque::new(),
             skipped: Vec::new(),
             furthest_step: self.furthest_step,

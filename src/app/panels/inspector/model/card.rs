@@ -153,7 +153,7 @@ pub fn node_view_offer(node: ReplicaId) -> Offer {
 /// For a selected node: a button that says when its election timer fires, and selects that timer.
 fn election_timer_offer(run: RunContext<'_>, sim: &Sim, subject: Selected) -> Option<Offer> {
     let Selected::Node(id) = subject else { return None };
-    let timer_name = sim.campaign(id).filter(|_| !run.has_open_question())?;
+    let timer_name = sim.campaign(id).filter(|_| !run.hides_predictions())?;
     let timer_event = sim.pending().into_iter().find(|event| event.name == timer_name && event.at_us != NEVER)?;
     Some(Offer::new(
         label!("inspector-times-out", time = language().time(timer_event.at_us)),
@@ -217,7 +217,7 @@ impl Inspection {
 
     fn of_selection(run: RunContext<'_>, session: &Session) -> Option<Self> {
         let event =
-            run.view_state.inspected_event().and_then(|name| event_view(session, name, run.has_open_question()));
+            run.view_state.inspected_event().and_then(|name| event_view(session, name, run.hides_predictions()));
         let inspection = event.map(|event| event_card(run, session, event));
         let Some(subject) = run.view_state.subject() else { return inspection };
         let Some(details) = details(session, subject) else { return inspection };

@@ -130,10 +130,9 @@ impl Contents {
         let sim_before = last_event.as_ref().map(|last_event| &last_event.before);
         // The diagram normally includes later events that were already played. Those would reveal the answer to an open
         // question, or what a lesson has yet to narrate.
-        let has_open_question = run.has_open_question();
         let build_sequence = || {
             let session_until_now =
-                (has_open_question || run.conceals_future() || run.lesson_player.unfinished_passage().is_some())
+                (run.has_open_question() || run.conceals_future() || run.lesson_player.unfinished_passage().is_some())
                     .then(|| session.detached());
             let event_count = run.protocol_view.event_count(widths.diagram_rem);
             sequence(session_until_now.as_ref().unwrap_or(session), event_count, run.view_state.hidden_traffic)
@@ -141,7 +140,7 @@ impl Contents {
         let sequence = is_visible(Pane::Sequence).then(|| Rc::new(build_sequence()));
         let next_event_limit = if is_playing { NEXT_ROWS_PLAYING } else { NEXT_ROWS_PAUSED };
         let listed_events = is_visible(Pane::Next).then(|| Rc::new(next_events(session, next_event_limit)));
-        let shows_forecast = |pane| run.protocol_view.pane == pane && is_visible(pane) && !has_open_question;
+        let shows_forecast = |pane| run.protocol_view.pane == pane && is_visible(pane) && !run.hides_predictions();
         // The inspector can list the last event's rules. It shares a column with a chapter's text, so beside such a
         // text it does so only if the *Rules* tab is selected. Beside a list of tasks, a second list would compete.
         let has_chapter_text =
@@ -155,7 +154,7 @@ impl Contents {
             inspection: Inspection::of(run, last_event.as_ref().filter(|_| lists_rules)).map(Rc::new),
             previews: listed_events
                 .as_deref()
-                .filter(|_| !has_open_question && !is_playing)
+                .filter(|_| !run.hides_predictions() && !is_playing)
                 .map(|(events, _)| previews(session, events))
                 .unwrap_or_default()
                 .into(),

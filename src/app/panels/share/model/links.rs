@@ -4,7 +4,7 @@ use crate::app::common::model::route::{BEAT, LessonLink, Route, Subject, UNTIL};
 use crate::label;
 use crate::lesson::{Course, LessonStart};
 use crate::report::wording::{self, PRODUCT, language};
-use crate::scenario::{Chapter, Run, plain};
+use crate::scenario::{Run, plain};
 use crate::session::Session;
 use html_escape::encode_quoted_attribute;
 
@@ -12,27 +12,17 @@ use html_escape::encode_quoted_attribute;
 pub(crate) const RUN_EMBED_SIZE: (u32, u32) = (640, 460);
 pub(crate) const LESSON_EMBED_SIZE: (u32, u32) = (900, 560);
 
-/// The question for the recipient of a link, as a chapter at `position`. `None` if the sender has typed none.
-pub(crate) fn question_chapter(position: u64, question: &str) -> Option<Chapter> {
-    let text = question.trim();
-    (!text.is_empty()).then(|| Chapter { position, text: text.to_owned(), choices: Vec::new(), right: None })
-}
-
-/// Adds the question that the sender has typed to a run. If the run came with a question at another position, that one
-/// is dropped, unless `is_answering` says that its answer is being played.
-pub(super) fn with_question(mut run: Run, question_draft: &str, is_answering: bool) -> Run {
-    if matches!(run.chapters.as_slice(), [question] if question.position != run.position && !is_answering) {
+/// Drops the question that a run came with, if the run now opens at another moment.
+pub(super) fn without_passed_question(mut run: Run) -> Run {
+    if matches!(run.chapters.as_slice(), [question] if question.position != run.position) {
         run.chapters.clear();
-    }
-    if let Some(question) = question_chapter(run.position, question_draft) {
-        run.chapters = vec![question];
     }
     run
 }
 
 /// The link to this moment of a run. `address` is that of the page.
 pub fn run_link(session: &Session, address: &str) -> String {
-    let run = with_question(session.run(), "", /* is_answering */ false);
+    let run = without_passed_question(session.run());
     changed_url(address, |route| route.fragment = run.to_link())
 }
 

@@ -2,17 +2,17 @@
 //! start of the run or a lesson's chapter. The first choice is always what is on screen.
 
 use super::endings::{AnswerPreview, EndingOption, ending_options};
-use super::links::with_question;
+use super::links::without_passed_question;
 use crate::app::common::model::fields::Fields;
 use crate::app::common::model::route::{BEAT, LessonLink, NODE, PANEL, Parameters, Route, Subject, UNTIL, WHY};
 use crate::app::stage::election::model::{election_fragment, is_by_hand};
 use crate::app::stage::run::model::context::RunContext;
-use crate::app::stage::run::model::ending::{default_ending, is_note};
+use crate::app::stage::run::model::ending::default_ending;
 use crate::label;
 use crate::lesson::Course;
 use crate::lesson::walkthrough::Walkthrough;
 use crate::scenario::Run;
-use crate::session::Session;
+use crate::session::{AuthorNote, Session};
 
 /// The names of the panel's fields.
 pub const TARGET_FIELD: &str = "target";
@@ -80,6 +80,8 @@ pub struct Sharing {
     pub target_index: usize,
     /// The link. It has no fragment if the target is a walkthrough that does not fit into a link.
     pub route: Route,
+    /// The note or the question in the link, as its field shows it.
+    pub note: AuthorNote,
     /// The positions at which playback of the answer can stop. Empty unless the link opens at a question.
     pub endings: Vec<EndingOption>,
     /// The index of the selected ending.
@@ -164,12 +166,18 @@ impl Shareable<'_> {
         let shared_run = if is_start { session.run().rewound() } else { session.run() };
         let is_answering =
             !is_start && (self.run.question_ending_ahead().is_some() || self.run.is_at_question_ending());
-        // `asks` is the question that the user has typed. A run stores it as its only chapter.
-        let run = with_question(shared_run, &view_state.question_draft, is_answering);
+        let run = session.with_author_note(if is_answering { shared_run } else { without_passed_question(shared_run) });
         sharing.route = Route { fragment: run.to_link(), view: self.view_parameters.clone(), ..Route::default() };
+        if is_start {
+            // *Why?* would open at the moment that it explains.
+            sharing.route.view.take(WHY);
+        }
+        let received_note =
+            if let [chapter] = run.chapters.as_slice() { Some(AuthorNote::of_chapter(chapter)) } else { None };
+        sharing.note = session.author_note().cloned().or(received_note).unwrap_or_default();
         let [question] = run.chapters.as_slice() else { return };
         sharing.can_ask_live = self.run.lesson_player.course().is_none();
-        if !is_note(question) && question.position == run.position {
+        if question.is_question() && question.position == run.position {
             // A panel would cover the question, and *Why?* could answer it.
             sharing.route.view.take(WHY);
             sharing.route.view.take(PANEL);
@@ -202,6 +210,7 @@ impl Shareable<'_> {
             targets,
             target_index: target_index.unwrap_or(0),
             route: Route::default(),
+            note: AuthorNote::default(),
             endings: Vec::new(),
             ending_index: 0,
             answer: None,

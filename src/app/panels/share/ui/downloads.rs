@@ -73,7 +73,7 @@ pub fn start_export(
             Bridge::StartVideo.send(&serde_json::json!({ "name": file_stem, "title": title }).to_string());
             return Ok(Some((first_step, last_step)));
         }
-        Format::Scenario => save("json", "application/json", session.run().to_json() + "\n"),
+        Format::Scenario => save("json", "application/json", session.with_author_note(session.run()).to_json() + "\n"),
         Format::Mermaid => {
             let (session, first_step, last_step) = parse_step_range(session, from_text, to_text)?;
             let diagram = export::mermaid(&session, first_step, last_step);

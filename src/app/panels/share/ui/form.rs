@@ -19,12 +19,13 @@ use crate::app::common::ui::{address, browser, manual};
 use crate::app::panels::share::model::links;
 use crate::app::panels::share::model::targets::{ENDING_FIELD, Sharing, TARGET_FIELD, Target};
 use crate::app::stage::run::model::effect::Effect;
-use crate::app::stage::run::model::view_state::{Overlay, ViewMsg};
+use crate::app::stage::run::model::view_state::Overlay;
 use crate::app::stage::run::ui::{PanelContext, close_panel_button};
 use crate::label;
 use crate::lesson::walkthrough::Walkthrough;
 use crate::report::state_table::problems::summary;
 use crate::report::wording::language;
+use crate::session::{AuthorNote, NOTE_CHARS_MAX};
 use std::rc::Rc;
 use web_sys::{Element, ScrollIntoViewOptions, ScrollLogicalPosition};
 use yew::prelude::*;
@@ -53,14 +54,11 @@ pub struct ShareProps {
     /// The embed code of the selected link.
     pub embed_code: String,
     pub title: String,
-    /// The note or the question in the link.
-    pub note: String,
     /// In a lesson, two texts to copy: its link with the answers hidden, and the student's result.
     pub classroom_texts: Option<[String; 2]>,
     /// The current virtual time, in microseconds.
     pub now_us: u64,
     pub on_title: Callback<String>,
-    pub on_note: Callback<String>,
     /// Requests an export, with the start and end times as typed.
     pub on_export: Callback<(Format, String, String)>,
     pub on_open_file: Callback<()>,
@@ -86,6 +84,42 @@ fn target_picker(sharing: &Sharing, on_select: &Callback<usize>) -> Html {
                 <div class="switch">{ for sharing.targets.iter().enumerate().map(target_button) }</div>
             </fieldset>
         }
+    }
+}
+
+/// The text of the note, and whether it is a question whose answer the link hides.
+fn note_fields(note: &AuthorNote, on_note: &Callback<AuthorNote>) -> Html {
+    let (hiding_choice, hides_answer) = (note.hiding_choice, note.hides_answer());
+    let on_text = on_note.reform(move |event: InputEvent| {
+        let text = input_value(&event);
+        // A new note starts without a choice.
+        AuthorNote { hiding_choice: hiding_choice.filter(|_| !text.is_empty()), text }
+    });
+    let toggled_note = AuthorNote { text: note.text.clone(), hiding_choice: Some(!hides_answer) };
+    html! {
+        <>
+            <p class="field">
+                <label for="question">{ label!("share-note-or-question") }</label>
+                <input
+                    id="question"
+                    type="text"
+                    autocomplete="off"
+                    placeholder={label!("share-what-happens-next")}
+                    value={note.text.clone()}
+                    oninput={on_text}
+                />
+            </p>
+            <label class="share-option">
+                <input
+                    id="hides-answer"
+                    type="checkbox"
+                    checked={hides_answer}
+                    disabled={note.is_empty()}
+                    onchange={on_note.reform(move |_| toggled_note.clone())}
+                />
+                { label!("share-hide-answer") }
+            </label>
+        </>
     }
 }
 
@@ -135,43 +169,38 @@ pub fn Share(props: &ShareProps) -> Html {
         _ => (label!("page-share-this-moment"), label!("page-link-to-this-moment")),
     };
     html! {
-        <section class="share-panel" aria-label={label!("page-share")}>
-            { close_panel_button(on_effect) }
-            <h1 class="headline" tabindex="-1">{ heading }</h1>
-            { picker }
-            if target.is_run() {
-                <p class="field">
-                    <label for="question">{ label!("share-note-or-question") }</label>
-                    <input
-                        id="question"
-                        type="text"
-                        maxlength="200"
-                        autocomplete="off"
-                        placeholder={label!("share-what-happens-next")}
-                        value={props.note.clone()}
-                        oninput={props.on_note.reform(|event| input_value(&event))}
-                    />
-                </p>
-            }
-            { ending_picker(sharing, &on_ending) }
-            { link_controls(&address::shared(&sharing.route), &link_label, &copied_text, on_ask) }
-            if let Some(walkthrough) = walkthrough {
-                <p class="do">
-                    <Button onclick={on_open_editor.reform(|_| ())}>
-                        { label!("author-edit", count = walkthrough.step_count) }
-                    </Button>
-                </p>
-            }
-            if let Some(texts) = &props.classroom_texts {
-                { classroom_section(texts, &copied_text) }
-            }
-            <ExportSections
-                share_props={props.clone()}
-                copied_text={copied_text.clone()}
-            />
-            { manual::links(&[manual::SANDBOX, manual::SHARING]) }
-        </section>
+            <section class="share-panel" aria-label={label!("page-share")}>
+                { close_panel_button(on_effect) }
+                <h1 class="headline" tabindex="-1">{ heading }</h1>
+                { picker }
+                if target.is_run() {
+                    { note_fields(&sharing.note, &on_effect.reform(Effect::SetNote)) }
+                }
+                if sharing.note.is_too_long() {
+                    <p class="wrong" role="alert">{ label!("share-note-too-long", max = NOTE_CHARS_MAX) }</p>
+                } else {
+                    { ending_picker(sharing, &on_ending) }
+                    { link_controls(&address::shared(&sharing.route), &link_label, &copied_text, on_ask) }
+                }
+                if let Some(walkthrough) = walkthrough {
+                    <p class="do">
+                        <Button onclick={on_open_editor.reform(|_| ())}>
+                            { label!("author-edit", count = walkthrough.step_count) }
+                        </Button>
+                    </p>
+                }
+                if let Some(texts) = &props.classroom_texts {
+                    { classroom_section(texts, &copied_text) }
+                }
+                if !sharing.note.is_too_long() {
+    <ExportSections
+                    share_props={props.clone()}
+                    copied_text={copied_text.clone()}
+                />
     }
+                { manual::links(&[manual::SANDBOX, manual::SHARING]) }
+            </section>
+        }
 }
 
 fn share_walkthrough(
@@ -192,7 +221,7 @@ fn share_walkthrough(
     let embed_code = links::embed_route(&walkthrough.title, route, &browser::shared_address(), iframe_size);
     html! {
         <>
-            <label class="presentation-option">
+            <label class="share-option">
                 <input
                     type="checkbox"
                     checked={is_presentation}
@@ -417,19 +446,16 @@ pub fn panel(
         Some(course) => links::embed_route(course.title(), &sharing.route, &address, links::LESSON_EMBED_SIZE),
         None => links::embed_route(&session.base().title, &sharing.route, &address, links::RUN_EMBED_SIZE),
     };
-    let set_note = |text| Effect::View(ViewMsg::Ask(text));
     html! {
         <Share
             {sharing}
             {walkthrough}
             {classroom_texts}
             {embed_code}
-            note={run.view_state.question_draft.clone()}
             title={session.base().title.clone()}
             now_us={session.playhead_us()}
             {on_open_editor}
             on_title={on_effect.reform(Effect::Rename)}
-            on_note={on_effect.reform(set_note)}
             {on_export}
             on_open_file={Callback::from(|()| Bridge::ChooseFile.send(""))}
             on_effect={on_effect.clone()}

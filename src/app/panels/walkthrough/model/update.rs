@@ -16,6 +16,7 @@ use crate::app::stage::run::model::view_state::Overlay;
 use crate::label;
 use crate::lesson::walkthrough::{EVENTS_MAX, STEPS_MAX, Step, Walkthrough};
 use crate::lesson::{Course, Lesson, goal};
+use crate::session::Session;
 
 /// Identifies the title field when keystrokes are grouped for undo. Every other field's id starts with the index of its
 /// step, which is never this high.
@@ -54,7 +55,8 @@ impl Author {
             AuthorMsg::Add => {
                 effects = self.open_editor(run);
                 // A question that was typed in *Share* becomes the first step's.
-                let note = if step_count == 0 { run.view_state.question_draft.clone() } else { String::new() };
+                let author_note = run.session.and_then(Session::author_note).filter(|_| step_count == 0);
+                let note = author_note.map(|note| note.text.clone()).unwrap_or_default();
                 if let Some(step) = capture_step(run, &mut effects) {
                     effects.extend(self.insert_step(Step { note, ..step }, &mut draft, lessons).err());
                 }

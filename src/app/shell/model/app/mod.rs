@@ -210,7 +210,9 @@ impl App {
 
     /// Whether closing the tab would lose work, because the storage rejected it.
     pub fn has_unsaved_work(&self) -> bool {
-        self.page.has_unsaved_draft() || self.place_states.assignments.has_unsaved_work()
+        // An embed must not keep the reader from leaving the page around it.
+        let has_unsaved_run = self.history.has_address_bar() && self.page.runs.has_unsaved_work();
+        has_unsaved_run || self.page.has_unsaved_draft() || self.place_states.assignments.has_unsaved_work()
     }
 
     fn send_to_page(&mut self, msg: impl Into<PageMsg>) {

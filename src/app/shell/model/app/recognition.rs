@@ -16,12 +16,18 @@ use crate::document::encoded_run::EncodedRun;
 use crate::document::input::single_run;
 use crate::lesson::walkthrough::Walkthrough;
 use crate::scenario::Run;
+use crate::session::Session;
 use crate::text::{Failure, Notice};
 
 /// The run that a route opens in the sandbox.
 fn linked_run(route: &Route) -> Option<Run> {
     let is_plain_run = route.subject == Subject::Sandbox && route.screen.is_none();
     if is_plain_run { single_run(&route.fragment) } else { None }
+}
+
+/// Whether a session is a later state of the run in one of its own addresses, which has its author's note as a chapter.
+fn continues(session: &Session, addressed_run: &Run) -> bool {
+    EncodedRun::of(session).continues(&Run { chapters: session.base().chapters.clone(), ..addressed_run.clone() })
 }
 
 /// A saved run's id, and the route to show once that run is open.
@@ -93,11 +99,19 @@ impl App {
             if is_link && self.page.session().is_some_and(|session| !is_at_opened_moment(session)) {
                 self.arrive(history_entry.address.clone(), RouteCause::Link);
             }
+        } else if let Some(index) = self.unsaved_run_of(history_entry) {
+            self.reopen(RunsMsg::OpenUnsaved(index), history_entry.route_to_open_run());
         } else if let Some(stored_run) = StoredRun::of_entry(history_entry, &*self.environment) {
             self.open_stored(stored_run);
         } else {
             self.arrive(fallback_route(history_entry).clone(), RouteCause::History);
         }
+    }
+
+    /// Finds the run of an entry among those that are only in memory. The entry's address would lack its other branches.
+    fn unsaved_run_of(&self, history_entry: &Entry) -> Option<usize> {
+        let run = linked_run(&history_entry.address).filter(|_| history_entry.own_run.is_some())?;
+        self.page.runs.find_unsaved(|session| continues(session, &run))
     }
 
     /// Whether another run has replaced one that only the entry's address has, such as a cluster that the user has not
@@ -121,9 +135,8 @@ impl App {
         let runs = &self.page.runs;
         match &history_entry.own_run {
             Some(OwnRun::Saved(id)) => runs.own_id() == Some(id),
-            Some(OwnRun::Unsaved) => linked_run(&history_entry.address).is_none_or(|run| {
-                runs.own_session().is_some_and(|own_session| EncodedRun::of(own_session).continues(&run))
-            }),
+            Some(OwnRun::Unsaved) => linked_run(&history_entry.address)
+                .is_none_or(|run| runs.own_session().is_some_and(|own_session| continues(own_session, &run))),
             // An election that the user runs by hand is always rebuilt from its URL.
             None if history_entry.route.subject == Subject::Election => false,
             None => {
@@ -134,9 +147,14 @@ impl App {
     }
 
     pub(super) fn open_stored(&mut self, StoredRun { id, route }: StoredRun) {
+        self.reopen(RunsMsg::OpenSaved(id), route);
+    }
+
+    /// Opens one of the user's runs in the sandbox, in the view that `route` names.
+    fn reopen(&mut self, msg: RunsMsg, route: Route) {
         self.navigate(NavigationMsg::Go(Place::Sandbox));
         self.page.runs.route.clear();
-        self.send_to_page(Effect::Runs(RunsMsg::OpenSaved(id)));
+        self.send_to_page(Effect::Runs(msg));
         // The run opens in the view that the user prefers, unless the route names one.
         self.page.view_state.is_protocol_view = self.page.preferences.is_protocol_view;
         self.restore_view(&route);

@@ -2,7 +2,6 @@
 
 use super::lessons::{restart, time_out};
 use super::tab::BrowserTab;
-use crate::app::panels::share::model::links::question_chapter;
 use crate::app::places::assignments::model::assignment::{Assignment, challenge_key};
 use crate::app::places::assignments::model::solve::SolveMsg;
 use crate::app::places::assignments::model::state::AssignmentMsg;
@@ -14,6 +13,7 @@ use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::lesson_player::{ChallengeMsg, LessonMsg};
 use crate::app::stage::saved_runs::model::current::RunsMsg;
 use crate::app::stage::saved_runs::model::store;
+use crate::scenario::Chapter;
 
 const CHALLENGE: &str = "?lesson=who-leads&chapter=6";
 
@@ -132,7 +132,7 @@ fn retrying_discards_the_stored_attempt() {
 fn a_goal_keeps_its_note_and_its_attempt() {
     let note = "Use at most three crashes";
     let mut run = BrowserTab::sandbox().page().session().unwrap().run();
-    run.chapters.extend(question_chapter(run.position, note));
+    run.chapters.push(Chapter { position: run.position, text: note.to_owned(), ..Chapter::default() });
     let link = format!("?goal=no-majority#{}", run.to_link());
     let mut tab = BrowserTab::open(&link);
     tab.crash(1);

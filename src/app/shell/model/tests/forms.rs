@@ -32,6 +32,7 @@ use crate::app::stage::saved_runs::model::current::RunsMsg;
 use crate::practice::Field;
 use crate::scenario::Run;
 use crate::seeds::is_quick;
+use crate::session::AuthorNote;
 use crate::session::Session;
 use crate::text::current_language;
 
@@ -78,8 +79,8 @@ fn forms() -> Vec<Case> {
         ),
         (
             vec![show(Overlay::Share)],
-            |text| Effect::View(ViewMsg::Ask(text)).into(),
-            |app| app.page().view_state.question_draft.clone(),
+            |text| Effect::SetNote(AuthorNote { text: text, hiding_choice: None }).into(),
+            |app| app.page().sharing().unwrap().note.text,
         ),
         (
             vec![Effect::View(ViewMsg::ToggleProtocolView).into()],

@@ -176,8 +176,13 @@ fn a_timer_has_the_same_card() {
 fn a_question_leaves_the_values_and_hides_the_effect() {
     let mut run = two_candidates().session().run();
     let choices = ["no", "yes"].map(String::from).into();
-    run.chapters =
-        vec![Chapter { position: run.position, text: "Does node 3 grant it?".into(), choices, right: Some(0) }];
+    run.chapters = vec![Chapter {
+        position: run.position,
+        text: "Does node 3 grant it?".into(),
+        choices,
+        right: Some(0),
+        hides_answer: None,
+    }];
     let mut visit = Visit::new(&run.to_link());
     visit.inspect(2, 3);
     assert_eq!(visit.rows(), ["term: 1 | 1", "vote: for 2 | voted for 1", "last entry: none | none"]);

@@ -182,8 +182,7 @@ fn a_run_too_large_for_a_link_does_not_replace_the_saved_run() {
         state = state.wrapping_mul(1_664_525).wrapping_add(1_013_904_223);
         char::from_u32(0x4e00 + (state >> 19)).expect("a letter")
     };
-    let chapter =
-        |_| Chapter { position: 0, text: (0..1_200).map(|_| letter()).collect(), choices: Vec::new(), right: None };
+    let chapter = |_| Chapter { position: 0, text: (0..1_200).map(|_| letter()).collect(), ..Chapter::default() };
     let mut run = Run::newcomer();
     run.chapters = (0..1_000).map(chapter).collect();
     assert!(run.to_link().len() > link::FRAGMENT_MAX);

@@ -10,11 +10,12 @@ use crate::app::stage::narration::model::{answered_results, narrate};
 use crate::app::stage::playback::model::player::{Pace, PlaybackMsg};
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::lesson_player::LessonMsg;
-use crate::app::stage::run::model::view_state::{Overlay, ViewMsg};
+use crate::app::stage::run::model::view_state::Overlay;
 use crate::milestone::{Campaign, Milestone};
 use crate::raft::{Family, Log, Payload, ReplicaId, RoleKind};
 use crate::scenario::Run;
 use crate::seeds::{is_quick, seeds};
+use crate::session::AuthorNote;
 use crate::session::Session;
 use crate::sim::{ClientOptions, Command, EventName, Groups, Sim};
 use std::collections::BTreeSet;
@@ -45,7 +46,7 @@ fn shown_answer(tab: &BrowserTab) -> AnswerPreview {
 
 pub(super) fn ask(tab: &mut BrowserTab) {
     tab.send(Effect::Show(Overlay::Share));
-    tab.send(Effect::View(ViewMsg::Ask("What happens?".into())));
+    tab.send(Effect::SetNote(AuthorNote { text: "What happens?".into(), hiding_choice: None }));
 }
 
 #[test]

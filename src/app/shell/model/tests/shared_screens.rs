@@ -13,6 +13,7 @@ use crate::app::stage::run::model::toolbar::{NodeTool, ToolbarMsg};
 use crate::app::stage::run::model::view_state::{Overlay, ViewMsg};
 use crate::raft::{Family, ReplicaId};
 use crate::seeds::seeds;
+use crate::session::AuthorNote;
 
 const DELIVER_ALL: Effect = Effect::Toolbar(ToolbarMsg::DeliverAll);
 const STEP: Effect = Effect::Playback(PlaybackMsg::Step { is_event: false });
@@ -103,7 +104,7 @@ fn assert_screen(tab: &mut BrowserTab, expected: &[(&str, String)], case: &str) 
 
 fn share(tab: &mut BrowserTab, note: &str) -> String {
     tab.send(Effect::Show(Overlay::Share));
-    tab.send(Effect::View(ViewMsg::Ask(note.to_owned())));
+    tab.send(Effect::SetNote(AuthorNote { text: note.to_owned(), hiding_choice: None }));
     tab.shared()
 }
 

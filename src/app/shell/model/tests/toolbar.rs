@@ -116,6 +116,7 @@ fn add_node_leaves_the_past_unchanged() {
         assert_eq!((visit.session().sim().replicas(), visit.session().digests().protocol), (5, before));
         assert_eq!(visit.page.scene, past.1);
         assert_eq!(visit.page.source().narration().map(|panel| panel.headline), past.0.map(|panel| panel.headline));
+        visit.send(Effect::Playback(PlaybackMsg::GoToStep(visit.session().length())));
         for _ in 0..2 {
             visit.send(Effect::Branches(BranchMsg::Undo));
         }

@@ -60,7 +60,7 @@ pub fn schedule_jobs(page: &mut Page, environment: &mut dyn PageEnvironment) {
     let shows_outcomes = screen.is_none()
         && is_protocol_view
         && context.protocol_view.pane == Pane::Election
-        && !context.has_open_question();
+        && !context.hides_predictions();
     let wants_sampling = shows_outcomes && !context.is_moving && !is_what_if_busy;
     page.outcome_sampling.request(page.runs.session().filter(|_| wants_sampling), environment);
 }

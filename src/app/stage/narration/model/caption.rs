@@ -3,9 +3,7 @@
 use crate::app::stage::run::model::context::RunContext;
 use crate::label;
 use crate::scenario::{Chapter, plain};
-
-/// The most characters shown of a note.
-const NOTE_CHARS_MAX: usize = 2_000;
+use crate::session::NOTE_CHARS_MAX;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Caption {

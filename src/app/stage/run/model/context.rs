@@ -55,10 +55,11 @@ impl<'a> RunContext<'a> {
         self.session.and(self.lesson_player.course())?.story()
     }
 
-    /// The edit that *Undo* would revert.
+    /// The edit that *Undo* would take back. If the user has rewound the run, that is the last move before this moment.
     #[must_use]
     pub fn to_undo(self) -> Option<&'a Edit> {
-        self.session?.to_undo()
+        let session = self.session?;
+        if session.is_last_edit_ahead() { session.last_past_act().map(|(edit, _)| edit) } else { session.to_undo() }
     }
 
     /// The settings of the current run, without its actions.

@@ -14,6 +14,7 @@ use crate::lesson::story::Bidder;
 use crate::lesson::walkthrough::{Step, Walkthrough};
 use crate::raft::ReplicaId;
 use crate::scenario::Run;
+use crate::session::AuthorNote;
 use crate::session::Session;
 use crate::sim::{Command, EventName, Plan};
 use crate::text::{Failure, Notice};
@@ -92,6 +93,8 @@ pub enum Effect {
     Branches(BranchMsg),
     /// Sets the title of the run.
     Rename(String),
+    /// Sets the note or the question for those who receive the run.
+    SetNote(AuthorNote),
     /// Navigates or answers in a lesson.
     Lesson(LessonMsg),
     Challenge(ChallengeMsg),

@@ -47,11 +47,6 @@ impl Ending {
     }
 }
 
-/// Whether the text that a sender has attached is a note rather than a question.
-pub fn is_note(chapter: &Chapter) -> bool {
-    chapter.choices.is_empty() && !chapter.text.contains(['?', '？'])
-}
-
 /// A copy of a run that goes on from a position, within the limits of a search.
 pub struct Lookahead {
     pub session: Session,
@@ -215,13 +210,13 @@ fn quiet_ending(session: &Session, start: u64) -> u64 {
 /// A note has an ending only if a result follows. That followers learn of an earlier commit is none.
 pub fn default_ending(session: &Session, question: &Chapter) -> Option<u64> {
     let question_position = question.position;
-    let lowest_outcome = if is_note(question) { Outcome::Leadership } else { Outcome::CommitLearned };
+    let lowest_outcome = if question.is_question() { Outcome::CommitLearned } else { Outcome::Leadership };
     let last_action_step = session.actions().last().map(|action| action.step).filter(|&step| step >= question_position);
     let start = last_action_step.unwrap_or(question_position);
     let ending = ending_of_writes(session, question_position)
         .or_else(|| ending_of_writes(session, last_action_step? + 1))
         .or_else(|| ending_of_results(session, start, lowest_outcome));
-    if !is_note(question) {
+    if question.is_question() {
         return Some(ending.unwrap_or_else(|| quiet_ending(session, start)));
     }
     // The sender's later moves may have brought the result about already.

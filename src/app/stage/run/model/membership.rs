@@ -10,7 +10,7 @@ pub struct Membership {
     pub voters: Voters,
     pub learners: ReplicaSet,
     /// The offset of the first entry of the leader's term, while that is not committed. No change is accepted until
-    /// then.
+    /// then. It is `None` if the leader accepts a change anyway, and appends a no-op entry for it.
     pub awaited_offset: Option<u64>,
 }
 
@@ -20,8 +20,10 @@ impl Membership {
     pub fn of(session: &Session) -> Option<Self> {
         let (leader, _) = session.leader()?;
         let replica = session.sim().replica(leader)?;
-        let awaited_offset =
-            replica.commits_from().filter(|&first_offset| replica.status().committed.unwrap_or(0) <= first_offset);
+        let must_commit_first = |&first_offset: &u64| {
+            replica.status().committed.unwrap_or(0) <= first_offset && !session.base().protocol.has_no_op_on_demand()
+        };
+        let awaited_offset = replica.commits_from().filter(must_commit_first);
         Some(Self { leader, voters: replica.votes().voters, learners: replica.learners(), awaited_offset })
     }
 

@@ -5,11 +5,12 @@
 //! is concealed.
 
 use super::context::RunContext;
-use super::ending::{Ending, is_note};
+use super::ending::Ending;
 use crate::app::common::model::route::Route;
 use crate::app::stage::playback::model::moment::ExactMoment;
 use crate::app::stage::playback::model::recorded::is_setup;
 use crate::scenario::Chapter;
+use crate::session::Session;
 
 impl<'a> RunContext<'a> {
     /// The run's question, answered or not. A run stores it as its only chapter; several chapters are captions.
@@ -60,17 +61,17 @@ impl<'a> RunContext<'a> {
     }
 
     fn is_asking(&self) -> bool {
-        self.asked_question().is_some_and(|chapter| !is_note(chapter))
+        self.asked_question().is_some_and(Chapter::is_question)
     }
 
     /// Whether the run has a note, at whichever moment.
     pub(crate) fn has_note(&self) -> bool {
-        self.asked_question().is_some_and(is_note)
+        self.asked_question().is_some_and(|chapter| !chapter.is_question())
     }
 
     /// The note, while the run is paused at its moment. A task shows its sender's note in its own card.
     pub(crate) fn shown_note(&self) -> Option<&'a Chapter> {
-        self.question().filter(|chapter| is_note(chapter) && self.lesson_player.course().is_none())
+        self.question().filter(|chapter| !chapter.is_question() && self.lesson_player.course().is_none())
     }
 
     /// Whether the steps, the timeline and the diagrams leave out what is yet to come. A note may be a prompt, such as
@@ -82,6 +83,17 @@ impl<'a> RunContext<'a> {
         let has_future = session.length() > note.position || !session.scheduled().is_empty();
         let is_before_result = |ending: Ending| session.position() < ending.position.max(note.position + 1);
         has_future && self.view_state.question_ending.is_some_and(is_before_result)
+    }
+
+    /// Whether the page leaves out what predicts the run, such as *Outcomes* and the previews of pending events. It does
+    /// while a question is open, and until the result that follows a note has been played.
+    pub(crate) fn hides_predictions(&self) -> bool {
+        let is_before_result = |((session, ending), note): ((&Session, Ending), &Chapter)| {
+            ending.position > note.position && session.position() < ending.position
+        };
+        let note = self.asked_question().filter(|_| self.has_note());
+        self.has_open_question()
+            || self.session.zip(self.view_state.question_ending).zip(note).is_some_and(is_before_result)
     }
 
     /// Whether to offer *Watch from the start*: a shared run is unchanged, and paused at or before its shared moment.

@@ -65,8 +65,6 @@ pub enum ViewMsg {
     CountFrom(u64),
     /// Shows or hides the definition of a word from the glossary.
     Explain(GlossaryTerm),
-    /// Edits the question in a shared link.
-    Ask(String),
     /// Explains why no leader can be elected.
     AskWhy,
 }
@@ -102,8 +100,6 @@ pub struct ViewState {
     pub counts_from_us: u64,
     /// The word from the glossary whose definition is shown.
     pub explained: Option<GlossaryTerm>,
-    /// The question that the user is writing for a shared link.
-    pub question_draft: String,
     /// Whether the open panel explains why no leader can be elected.
     pub asks_why: bool,
     /// The timer or task in the inspector, which [`Selected`] cannot name.
@@ -240,7 +236,6 @@ impl ViewState {
             ViewMsg::Tab(tab) => self.tab = tab,
             ViewMsg::FilterHistory(filter) => self.history_filter = filter,
             ViewMsg::ToggleTraffic(kind_index) => self.hidden_traffic = self.hidden_traffic.toggled(kind_index),
-            ViewMsg::Ask(question_draft) => self.question_draft = question_draft,
             ViewMsg::CountFrom(start_us) => self.counts_from_us = start_us,
             ViewMsg::Explain(term) => self.explained = if self.explained == Some(term) { None } else { Some(term) },
         }

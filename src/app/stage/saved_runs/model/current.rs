@@ -60,6 +60,8 @@ pub enum RunsMsg {
     Back,
     /// Opens a saved run by its id.
     OpenSaved(String),
+    /// Returns to a run that could not be saved, by the [index](Runs::find_unsaved) under which it is kept in memory.
+    OpenUnsaved(usize),
     /// Deletes a saved run by its id.
     DeleteSaved(String),
 }
@@ -98,6 +100,15 @@ pub struct Runs {
 #[must_use]
 pub fn is_run(text: &str) -> bool {
     input::branches(text).is_ok()
+}
+
+/// Whether the user has added anything to a cluster.
+fn has_edits(session: &Session) -> bool {
+    let run = session.base();
+    session.branches().iter().any(|branch| branch.commands > 0)
+        || session.author_note().is_some()
+        || !run.title.is_empty()
+        || !run.starts.is_empty()
 }
 
 impl Runs {
@@ -207,6 +218,18 @@ impl Runs {
         self.session().filter(|_| self.save_state.has_failed()).into_iter().chain(other_runs.map(|run| &*run.session))
     }
 
+    /// Finds a replaced run that could not be saved, the latest first.
+    pub(crate) fn find_unsaved(&self, matches: impl Fn(&Session) -> bool) -> Option<usize> {
+        self.previous_runs.iter().rposition(|run| run.save_state.has_failed() && matches(&run.session))
+    }
+
+    /// Whether closing the tab would lose something that the user has built or typed: a run that the storage rejected,
+    /// or a note on a run that is never stored.
+    pub(crate) fn has_unsaved_work(&self) -> bool {
+        let guest_note = self.session().filter(|_| self.is_guest).and_then(Session::author_note);
+        self.unsaved().any(has_edits) || guest_note.is_some_and(|note| !note.is_empty())
+    }
+
     /// Whether the last save of the current run failed.
     pub(crate) const fn is_unsaved(&self) -> bool {
         self.save_state.has_failed()
@@ -225,6 +248,11 @@ impl Runs {
             RunsMsg::ConfirmReplay(should_continue) => self.confirm_replay(should_continue, environment),
             RunsMsg::Back => self.go_back(environment),
             RunsMsg::OpenSaved(id) => self.open_saved(store::load(&id, environment)?, Source::Input, environment),
+            RunsMsg::OpenUnsaved(index) => {
+                let run = self.previous_runs.remove(index);
+                self.replace(*run.session, run.save_state, environment);
+                self.warning()
+            }
             RunsMsg::DeleteSaved(id) => {
                 if !store::delete(&id, environment) {
                     return Some(Notice::Failed(Failure::NotDeleted));
@@ -350,7 +378,7 @@ impl Runs {
     }
 
     fn show_default_run(&mut self, is_guest: bool) {
-        let session = Session::from_run(Run::newcomer().into_new_run()).expect("the default cluster is valid");
+        let session = Session::from_run(Run::newcomer().into_new_sandbox()).expect("the default cluster is valid");
         self.set_current(OpenRun { session: Box::new(session), is_guest, save_state: SaveState::default() });
     }
 
@@ -514,6 +542,11 @@ impl Runs {
 
     /// Keeps a run in memory. One that could not be saved is never dropped.
     fn remember_for_back(&mut self, open_run: OpenRun) {
+        // An unused cluster, such as one between two changes of protocol, must not stand before the user's work.
+        let is_unused = !open_run.is_guest && open_run.session.length() == 0 && !has_edits(&open_run.session);
+        if is_unused && !self.previous_runs.is_empty() {
+            return;
+        }
         self.previous_runs.push(open_run);
         let excess_count = self.previous_runs.len().saturating_sub(PREVIOUS_RUNS_MAX);
         self.previous_runs.extract_if(..excess_count, |run| !run.save_state.has_failed()).for_each(drop);

@@ -137,6 +137,8 @@ fn result_name(session: &Session, milestone: &Milestone, span: Span) -> Option<S
         }
         Milestone::DuplicateSkipped { write } => about_writes("step-duplicate-skipped", &[write])?,
 
+        Milestone::NoOpAppended { node, is_for_read: true } => about("step-no-op-for-read", node),
+        Milestone::NoOpAppended { node, is_for_read: false } => about("step-no-op-for-change", node),
         Milestone::ReadWaits { read, wait } => read_wait_name(session, read, wait),
         Milestone::ReadConfirmed { read } => {
             tr!(for phrases, "step-read-confirmed", node = language().who(read.held_by))

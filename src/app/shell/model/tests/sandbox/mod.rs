@@ -4,6 +4,7 @@ mod clients;
 mod comparing;
 mod every_action;
 mod first_hour;
+mod no_op;
 mod notes;
 mod options;
 mod paper;
@@ -15,6 +16,7 @@ mod rounds;
 mod steps;
 mod table;
 mod timeline;
+mod undo;
 mod walls;
 mod watching;
 mod writes;
@@ -56,6 +58,11 @@ impl Sandbox {
         let mut sandbox = Self::new(family);
         sandbox.click("Force timeout, 1, Deliver all");
         sandbox
+    }
+
+    /// A Raft cluster whose leaders never append a no-op entry, as in a scenario that does not ask for them.
+    fn without_no_ops() -> Self {
+        Self::linked(&Run::newcomer().into_new_run())
     }
 
     fn figure_8() -> Self {

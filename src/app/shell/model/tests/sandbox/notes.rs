@@ -1,9 +1,14 @@
 //! A note in a link is a caption beside the unchanged picture. Only a question hides what is on screen.
 
 use super::*;
+use crate::app::panels::protocol_view::model::contents::Widths;
 use crate::app::shell::model::slide::Slide;
 use crate::app::stage::run::model::lesson_player::LessonMsg;
-use crate::app::stage::run::model::view_state::{Overlay, ViewMsg};
+use crate::app::stage::run::model::protocol_view::Pane;
+use crate::app::stage::run::model::view_state::Overlay;
+use crate::scenario::Chapter;
+use crate::session::AuthorNote;
+use crate::session::NOTE_CHARS_MAX;
 
 const STALE_READ: &str =
     "Write, Deliver all, Partition, 1, Split, Force timeout, 3, Deliver all, Write, 3, Deliver all, Read, 1";
@@ -12,7 +17,7 @@ const NOTE: &str = "A cut-off leader cannot know that it has been replaced.";
 impl Sandbox {
     fn type_note(&mut self, text: &str) {
         self.visit.send(Effect::Show(Overlay::Share));
-        self.visit.send(Effect::View(ViewMsg::Ask(text.to_owned())));
+        self.visit.send(Effect::SetNote(AuthorNote { text: text.to_owned(), hiding_choice: None }));
     }
 
     fn recipient(&mut self, text: &str) -> Self {
@@ -84,4 +89,60 @@ fn a_note_that_is_shown_to_a_class_is_a_caption_too() {
     );
     sender.visit.send(Effect::CloseLiveQuestion);
     assert_eq!(sender.caption(), None);
+}
+
+#[test]
+fn the_sender_decides_whether_the_answer_is_hidden() {
+    for (text, hiding_choice, is_hidden) in [
+        ("Who wins?", None, true),
+        ("Who wins? Think of the logs.", None, true),
+        ("Predict the winner.", None, false),
+        ("Reading: example.org/raft?week=3", None, false),
+        ("Predict the winner.", Some(true), true),
+        ("Who wins? Node 4 does.", Some(false), false),
+    ] {
+        let mut sender = Sandbox::elected(Family::PAPER);
+        sender.visit.send(Effect::SetNote(AuthorNote { text: text.to_owned(), hiding_choice }));
+        let sharing = sender.visit.page.sharing().unwrap();
+        assert_eq!(sharing.note.hides_answer(), is_hidden, "{text}");
+        let run = Run::from_link(&sharing.route.fragment).unwrap().unwrap();
+        assert_eq!(Run::from_json(&run.to_json()).unwrap(), run);
+        let recipient = Sandbox::linked(&run);
+        assert_eq!(recipient.visit.page.context().has_open_question(), is_hidden, "{text}");
+        let received_note = recipient.visit.page.sharing().unwrap().note;
+        assert_eq!((received_note.text.as_str(), received_note.hides_answer()), (text, is_hidden));
+        assert!(!sender.visit.page.context().has_open_question(), "the author is not quizzed");
+    }
+}
+
+#[test]
+fn an_older_link_goes_by_any_question_mark() {
+    let mut run = Sandbox::elected(Family::PAPER).session().run();
+    run.chapters.push(Chapter { position: run.position, text: "example.org/raft?week=3".into(), ..Chapter::default() });
+    assert!(Sandbox::linked(&run).visit.page.context().has_open_question());
+}
+
+#[test]
+fn a_long_question_arrives_whole_or_is_refused() {
+    let mut sender = Sandbox::elected(Family::PAPER);
+    let longest = format!("{}?", "字".repeat(NOTE_CHARS_MAX - 1));
+    assert_eq!(sender.recipient(&longest).visit.page.context().question().unwrap().text, longest);
+    sender.type_note(&format!("Is {longest}"));
+    assert!(sender.visit.page.sharing().unwrap().note.is_too_long());
+}
+
+#[test]
+fn nothing_predicts_the_result_that_follows_a_note() {
+    let mut sender = Sandbox::elected(Family::PAPER);
+    sender.click("Crash, 1");
+    let mut recipient = sender.recipient("Predict the winner.");
+    let has_outcomes = |sandbox: &mut Sandbox| {
+        sandbox.visit.send(Effect::ShowPane(Some(Pane::Election)));
+        let widths = Widths { diagram_rem: 40.0, ..Widths::default() };
+        sandbox.visit.page.source().panel_contents(&|_| true, widths).outcomes.is_some()
+    };
+    assert!(has_outcomes(&mut sender) && !has_outcomes(&mut recipient));
+    recipient.visit.send(Effect::Lesson(LessonMsg::Answer(None)));
+    recipient.watch();
+    assert!(has_outcomes(&mut recipient));
 }

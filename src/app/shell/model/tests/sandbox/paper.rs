@@ -41,9 +41,9 @@ fn a_read_is_one_attempt_at_the_leader_and_the_client_shows_its_value() {
 }
 
 #[test]
-fn a_read_under_a_new_leader_says_that_a_write_releases_it() {
-    let mut sandbox = Sandbox::elected(Family::PAPER);
-    sandbox.click("Read");
+fn without_no_ops_a_read_under_a_new_leader_says_that_a_write_releases_it() {
+    let mut sandbox = Sandbox::without_no_ops();
+    sandbox.click("Force timeout, 1, Deliver all, Read");
     assert_eq!(sandbox.text(), "The read waits. Node 1 must first commit an entry from its own term.");
     assert_eq!(sandbox.advice(), "Commit a write, which will release the read.");
     sandbox.click("Write, Deliver all");
@@ -116,7 +116,7 @@ fn an_addition_survives_other_moves_or_says_that_it_has_ended() {
 
 #[test]
 fn add_node_names_what_must_come_first_instead_of_doing_it() {
-    let mut sandbox = Sandbox::new(Family::PAPER);
+    let mut sandbox = Sandbox::without_no_ops();
     for (clicks, hint) in [
         ("Cancel", "Elect one first."),
         ("Force timeout, 1, Deliver all", "Select Write, and let that write commit."),

@@ -137,7 +137,8 @@ fn a_refused_move_is_a_result_with_its_reason() {
         assert_eq!(sandbox.text(), text);
     }
 
-    let mut sandbox = Sandbox::elected(Family::PAPER);
+    let mut sandbox = Sandbox::without_no_ops();
+    sandbox.click("Force timeout, 1, Deliver all");
     sandbox.perform(remove(5));
     assert_eq!(sandbox.line(), "It has not committed anything in its own term yet.");
 }

@@ -75,7 +75,7 @@ fn watching_stops_at_the_shared_moment_even_after_a_pause() {
 fn watching_the_past_of_a_question_shows_no_answer() {
     let mut author = Sandbox::figure_8();
     author.go_to(40);
-    let question = Chapter { position: 40, text: "Is x = 1 safe?".into(), choices: Vec::new(), right: None };
+    let question = Chapter { position: 40, text: "Is x = 1 safe?".into(), ..Chapter::default() };
     let mut run = author.session().run();
     run.chapters.push(question);
     let mut recipient = Sandbox::linked(&run);
@@ -132,7 +132,7 @@ fn a_walkthrough_and_an_answer_play_wave_by_wave() {
     let last_step = Step::at(author.session());
     author.go_to(1);
     let mut run = author.session().run();
-    run.chapters.push(Chapter { position: 1, text: "What happens?".into(), choices: Vec::new(), right: None });
+    run.chapters.push(Chapter { position: 1, text: "What happens?".into(), ..Chapter::default() });
     let mut student = Sandbox::linked(&run);
     student.visit.send(Effect::Lesson(LessonMsg::Answer(None)));
 

@@ -7,6 +7,7 @@ mod input;
 mod lessons;
 mod migration;
 mod pasted_logs;
+mod random_visits;
 mod release_1_1;
 mod releases;
 mod runs;

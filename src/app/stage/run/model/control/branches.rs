@@ -22,6 +22,11 @@ impl RunControl<'_> {
         let Some(session) = self.runs.session_mut() else { return };
         let changes_moves = matches!(msg, BranchMsg::Undo | BranchMsg::Redo);
         match msg {
+            // The later moves are out of sight, so they stay, and the run only goes back to before the visible one.
+            BranchMsg::Undo if session.is_last_edit_ahead() => {
+                let Some((_, position)) = session.last_past_act() else { return };
+                return self.update_playback(PlaybackMsg::GoToStep(position), environment);
+            }
             BranchMsg::Undo => {
                 if !session.undo() {
                     return;

@@ -3,18 +3,27 @@
 //! position at which the outcome is visible.
 
 use super::RunControl;
+use crate::app::common::model::environment::PageEnvironment;
 use crate::app::common::model::route::{Route, UNTIL};
 use crate::app::stage::playback::model::moment::ExactMoment;
 use crate::app::stage::playback::model::player::PlaybackMsg;
-use crate::app::stage::run::model::ending::{Ending, RunIdentity, default_ending, is_note};
+use crate::app::stage::run::model::ending::{Ending, RunIdentity, default_ending};
 use crate::app::stage::run::model::live_question::LiveQuestion;
 use crate::scenario::Run;
+use crate::session::AuthorNote;
 
 impl RunControl<'_> {
     fn run_identity(&self) -> Option<RunIdentity> {
         let session = self.runs.session()?;
         let (generation, _) = self.runs.generation();
         Some(RunIdentity { generation, branch: session.branch(), action_count: session.actions().len() })
+    }
+
+    pub(crate) fn set_note(&mut self, note: AuthorNote, environment: &mut dyn PageEnvironment) {
+        if let Some(session) = self.runs.session_mut() {
+            session.set_author_note(note);
+        }
+        self.save_edit(environment);
     }
 
     /// Shows the question in a link to the current run, as its recipients will see it.
@@ -74,12 +83,8 @@ impl RunControl<'_> {
             // The link names no ending. One is needed while the question is open, or the run is still as it came from
             // the link (a guest).
             let position = default_ending(session, &question).unwrap_or(question_position);
-            self.view_state.question_ending = (position > question_position || is_note(&question)).then_some(Ending {
-                position,
-                is_from_link: false,
-                run: run_identity,
-                is_exploring: false,
-            });
+            self.view_state.question_ending = (position > question_position || !question.is_question())
+                .then_some(Ending { position, is_from_link: false, run: run_identity, is_exploring: false });
         }
     }
 

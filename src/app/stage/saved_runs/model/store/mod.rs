@@ -198,7 +198,7 @@ pub fn backup(session: &Session) -> Vec<String> {
     if encoded_run.branch_count() > 1 && encoded_run.fits_in_links() {
         return vec![encoded_run.to_file()];
     }
-    session.save_branches().iter().map(|branch| branch.run.to_json()).collect()
+    session.save_branches().into_iter().map(|branch| session.with_author_note(branch.run).to_json()).collect()
 }
 
 /// Updates a tab that version 1.3 has left in a lesson. That version recorded the lesson's run as the one to reopen,

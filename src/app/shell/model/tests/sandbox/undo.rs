@@ -1,0 +1,36 @@
+//! *Undo* takes back what the user can see.
+
+use super::*;
+use crate::app::stage::saved_runs::model::current::RunsMsg;
+use crate::session::Edit;
+use crate::sim::Command;
+
+#[test]
+fn after_rewinding_undo_goes_back_before_the_visible_move_and_keeps_the_later_ones() {
+    let mut sandbox = Sandbox::elected(Family::PAPER);
+    let before_crash = sandbox.session().position();
+    sandbox.click("Crash, 5");
+    let after_crash = sandbox.session().position();
+    sandbox.click("Write");
+    let actions = sandbox.session().actions().to_vec();
+    sandbox.go_to(after_crash);
+    assert!(matches!(sandbox.visit.page.context().to_undo(), Some(Edit::Act(Command::Crash { .. }))));
+    sandbox.click("Undo");
+    assert_eq!((sandbox.session().position(), sandbox.session().actions()), (before_crash, actions.as_slice()));
+
+    sandbox.go_to(0);
+    assert_eq!(sandbox.visit.page.context().to_undo(), None);
+    sandbox.click("Undo");
+    assert_eq!((sandbox.session().position(), sandbox.session().actions()), (0, actions.as_slice()));
+}
+
+#[test]
+fn going_back_passes_over_clusters_that_were_never_used() {
+    let mut sandbox = Sandbox::elected(Family::PAPER);
+    let run = sandbox.session().run();
+    for family in [Family::KAFKA, Family::PAPER, Family::KAFKA, Family::PAPER] {
+        sandbox.visit.send(PageMsg::SwitchProtocol(family));
+    }
+    sandbox.visit.send(Effect::Runs(RunsMsg::Back));
+    assert_eq!(sandbox.session().run(), run);
+}

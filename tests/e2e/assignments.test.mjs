@@ -92,7 +92,8 @@ test("a lecturer creates an assignment, three students solve it, and the table i
   assert.ok(texts[0].endsWith(BOND.result));
 
   await page.getByLabel("Paste results").fill(`Dear lecturer,\n> ${texts[0].replace(/.{40}/g, "$&\n> ")}\nRegards`);
-  await button(page, "Add results").click();
+  await button(page, "Add results").dblclick();
+  await sees(page, "Found 1 result.");
   await choose(page, { "export.csv": Buffer.from(`\ufeffName,Text\r\nZhang,"${texts[1]}"\r\n`, "utf16le"), "third.txt": texts[2] });
   await sees(page, "Found 2 results.");
   const expected = [
@@ -109,6 +110,10 @@ test("a lecturer creates an assignment, three students solve it, and the table i
   await button(page, "Answers").last().click();
   await page.getByText("Problem 1, wrong").click();
   await sees(page, /Your answer: \d/);
+  // This student has answered three problems, and only those have a solution.
+  await button(page, "Answers").nth(1).click();
+  await sees(page, "Problem 4, not answered");
+  assert.equal(await page.locator(".assignment-answers h3").count(), 3);
 
   await lessonList(page);
   await page.getByRole("link", { name: /^Create an assignment/ }).click();
@@ -129,6 +134,7 @@ test("a student solves a challenge in a new tab and in the same one, and the lec
   await enter(student.page, "008");
   const tab = await student.context.newPage();
   await tab.goto(await student.page.getByRole("link", { name: "Start the challenge" }).getAttribute("href"));
+  await button(tab, "Continue as 008").click();
   await button(tab, "2–4 s").waitFor();
   await tab.reload();
   await tab.getByRole("link", { name: "Back to the assignment" }).waitFor();

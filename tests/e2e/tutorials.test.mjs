@@ -163,8 +163,9 @@ test("the homework is answered, handed in and graded", async (t) => {
   const student = await visit(t, teaching.link("the homework"), REAL_TIME);
   const result = await answerHomework(student);
   const page = await student.context().newPage();
-  await page.goto(new URL(teaching.link("the homework"), student.url()).href);
-  await page.getByRole("link", { name: "For lecturers: collect results" }).click();
+  await page.goto(new URL("?assignment", student.url()).href);
+  await page.getByLabel("Paste its link for students").fill(new URL(teaching.link("the homework"), student.url()).href);
+  await button(page, "Collect results").click();
   assert.equal((await page.getByLabel("Link for students").inputValue()).split("?")[1], teaching.link("the homework").split("?")[1]);
   assert.deepEqual(await grade(page, [result]), { demo: 8 });
   await page.getByRole("region", { name: "By rule" }).waitFor();

@@ -80,6 +80,11 @@ impl Page {
             PageMsg::Document(msg) => self.update_document(msg, environment),
             PageMsg::UndoOrRedo(direction, is_in_editor) => self.undo_or_redo(direction, is_in_editor, environment),
             PageMsg::BeginLesson(lesson, start) => lessons::start(self, &lesson, start, environment),
+            PageMsg::ContinueAsStudent(is_accepted) => {
+                if let Some(claim) = &self.lesson_tracker.offered_claim {
+                    claim.answer(is_accepted, environment);
+                }
+            }
             PageMsg::StartGoal(name) => lessons::start_goal(self, name, environment),
             PageMsg::ShowSearchTarget(target) => self.show_search_target(target, environment),
             PageMsg::WhatIf(msg) => jobs::update_what_if(self, msg, environment),

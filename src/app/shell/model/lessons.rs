@@ -121,7 +121,10 @@ fn load_attempt(page: &mut Page, environment: &dyn PageEnvironment) {
 /// If the open challenge now counts for another student of an [assignment](crate::app::places::assignments), switches
 /// to that student's attempt.
 pub fn sync_assigned_student(page: &mut Page, environment: &dyn PageEnvironment) {
-    let Some(course) = page.lesson_player.course_mut().filter(|course| course.is_lesson()) else { return };
+    let Some(course) = page.lesson_player.course_mut().filter(|course| course.is_lesson()) else {
+        page.lesson_tracker.offered_claim = None;
+        return;
+    };
     let has_new_owner = page.lesson_tracker.update_owner(course, environment);
     if !has_new_owner {
         return;

@@ -50,6 +50,8 @@ pub enum PageMsg {
     UndoOrRedo(Direction, bool),
     /// Starts or resumes a lesson.
     BeginLesson(Box<Lesson>, LessonStart),
+    /// Whether the user continues an assigned challenge as the student who last worked in this browser.
+    ContinueAsStudent(bool),
     /// Sets the task that a shared link names for its run. See [`goal`](crate::lesson::goal).
     StartGoal(String),
     /// Opens the glossary term, the rule or the panel that the user selected among the search results.

@@ -17,6 +17,7 @@ use crate::app::panels::{
     branches, disks, inspector, membership, network, new_cluster, share, state_editor, walkthrough, why,
 };
 use crate::app::places::assignments::model::challenges::claim_for_lesson;
+use crate::app::places::assignments::ui::challenge::student_question;
 use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::model::page::Page;
 use crate::app::stage::callout;
@@ -70,6 +71,9 @@ fn card_or_narration(page: &Page, narration: &Rc<Narration>, callbacks: &Callbac
         return Some(election::ui::panel(&context));
     }
     if let Some(card) = source.chapter_card(narration) {
+        if let Some(claim) = &page.lesson_tracker.offered_claim {
+            return Some(student_question(&claim.student_id, &callbacks.page.reform(PageMsg::ContinueAsStudent)));
+        }
         let assignment = card.lesson_id.as_ref().and_then(|lesson| claim_for_lesson(lesson, &Browser));
         let can_hide_prose =
             page.preferences.is_presenting && (run.shown_question().is_none() || page.lesson_player.course().is_some());

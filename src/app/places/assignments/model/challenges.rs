@@ -1,12 +1,13 @@
 //! Stores and grades the solutions of an assignment's [challenges](crate::lesson::challenge::Challenge).
 //!
 //! A student solves a challenge in its lesson, which has to know for whom the solution counts. So the assignment's page
-//! stores a *claim* that names the *owner*: the assignment's numeric code and the student's id. The lesson uses the
-//! claim of its own tab, or else the last one that was made in this browser.
+//! stores a *claim* that names the *owner*: the assignment's numeric code and the student's id. A lesson uses only
+//! the claim of its own tab. Somebody else may have made the browser's last claim, so a new tab asks before it adopts
+//! that one.
 
 use super::assignment::{Assignment, challenge_key};
 use super::student_id::StudentId;
-use super::submission::hex;
+use super::submission::{from_hex, hex};
 use crate::app::common::model::environment::PageEnvironment;
 use crate::app::places::assignments::model::help;
 use crate::lesson::Lesson;
@@ -18,6 +19,8 @@ use crate::text::Failure;
 const OWNER_KEY: &str = "assignment-work.1";
 /// The storage key of the URL of the claim's assignment. Both keys exist for the tab and for the browser.
 const URL_KEY: &str = "assignment-url.1";
+/// The key in the tab's storage for the owner as whom the user has declined to continue.
+const DECLINED_KEY: &str = "assignment-declined.1";
 /// The longest link that a result holds. A solution has about 200 characters.
 pub const LINK_MAX: usize = 2_000;
 
@@ -29,7 +32,7 @@ fn solution_key(owner: &str, key: u32) -> String {
     format!("assignment-run.1.{owner}.{key}")
 }
 
-/// Makes solved challenges count for a student, in this tab and in new ones. False if storage does not allow that.
+/// Makes solved challenges count for a student in this tab, and lets new tabs offer the same. False if storage does not allow that.
 pub fn claim(
     assignment: &Assignment,
     student_id: &StudentId,
@@ -55,16 +58,47 @@ pub fn release_claim(assignment: &Assignment, student_id: &StudentId, environmen
     }
 }
 
-/// The owner of a lesson's challenge and the URL of their assignment, if the challenge is assigned.
+/// Whether an owner's assignment includes a lesson's challenge.
+fn is_assigned(owner: &str, lesson_name: &str) -> bool {
+    let assignment = owner.split('.').next().and_then(Assignment::from_digits);
+    assignment.is_some_and(|assignment| assignment.challenge_keys().contains(&challenge_key(lesson_name)))
+}
+
+/// The owner of a lesson's challenge and the URL of their assignment, if the challenge is assigned in this tab.
 pub fn claim_for_lesson(lesson_name: &str, environment: &dyn PageEnvironment) -> Option<(String, String)> {
-    let claims = [
-        environment.tab_item(OWNER_KEY).zip(environment.tab_item(URL_KEY)),
-        environment.item(OWNER_KEY).zip(environment.item(URL_KEY)),
-    ];
-    claims.into_iter().flatten().find(|(owner, _)| {
-        let claimed_assignment = owner.split('.').next().and_then(Assignment::from_digits);
-        claimed_assignment.is_some_and(|assignment| assignment.challenge_keys().contains(&challenge_key(lesson_name)))
-    })
+    let claim = environment.tab_item(OWNER_KEY).zip(environment.tab_item(URL_KEY));
+    claim.filter(|(owner, _)| is_assigned(owner, lesson_name))
+}
+
+/// The browser's last claim, which this tab adopts if the user says that it is theirs.
+#[derive(Clone, Debug)]
+pub struct OfferedClaim {
+    pub student_id: StudentId,
+    owner: String,
+    url: String,
+}
+
+impl OfferedClaim {
+    /// `None` if this tab has its own claim to the lesson's challenge, or has declined the browser's.
+    pub fn for_lesson(lesson_name: &str, environment: &dyn PageEnvironment) -> Option<Self> {
+        let (owner, url) = environment.item(OWNER_KEY).zip(environment.item(URL_KEY))?;
+        let is_settled = claim_for_lesson(lesson_name, environment).is_some()
+            || environment.tab_item(DECLINED_KEY).as_ref() == Some(&owner);
+        if is_settled || !is_assigned(&owner, lesson_name) {
+            return None;
+        }
+        let student_id = StudentId::new(&from_hex(owner.split_once('.')?.1)?).ok()?;
+        Some(Self { student_id, owner, url })
+    }
+
+    pub fn answer(&self, is_accepted: bool, environment: &mut dyn PageEnvironment) {
+        if is_accepted {
+            environment.set_tab_item(OWNER_KEY, &self.owner);
+            environment.set_tab_item(URL_KEY, &self.url);
+        } else {
+            environment.set_tab_item(DECLINED_KEY, &self.owner);
+        }
+    }
 }
 
 /// Whether an owner's assignment has the oldest format, in which a challenge always starts from the same situation.
@@ -89,21 +123,17 @@ pub fn has_solution(owner: &str, lesson_name: &str, environment: &dyn PageEnviro
     environment.item(&solution_key(owner, challenge_key(lesson_name))).is_some()
 }
 
-/// Stores the first solution of a lesson's challenge, if `expected_owner` still has the claim to it.
+/// Stores the first solution of a lesson's challenge, if `owner` still has the claim to it.
 pub fn save_solution(
     lesson_name: &str,
-    expected_owner: &str,
+    owner: &str,
     build_solution: impl FnOnce() -> Option<Run>,
     environment: &mut dyn PageEnvironment,
 ) -> Result<(), Failure> {
-    let Some((owner, url)) = claim_for_lesson(lesson_name, environment).filter(|(owner, _)| owner == expected_owner)
-    else {
+    if claim_for_lesson(lesson_name, environment).is_none_or(|(claimant, _)| claimant != owner) {
         return Ok(());
-    };
-    // This tab keeps its student, even if another tab gets a new one.
-    environment.set_tab_item(OWNER_KEY, &owner);
-    environment.set_tab_item(URL_KEY, &url);
-    let key = solution_key(&owner, challenge_key(lesson_name));
+    }
+    let key = solution_key(owner, challenge_key(lesson_name));
     if environment.item(&key).is_some() {
         return Ok(());
     }

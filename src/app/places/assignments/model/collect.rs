@@ -53,6 +53,17 @@ impl CollectPage {
         }
     }
 
+    /// Whether the field has text that is not already being read.
+    pub fn can_submit(&self) -> bool {
+        !self.text.trim().is_empty() && self.submitted_text.as_ref() != Some(&self.text)
+    }
+
+    /// Forgets a reading that was under way when the user left the page.
+    pub fn reopen(&mut self, environment: &dyn PageEnvironment) {
+        (self.is_reading, self.submitted_text) = (false, None);
+        self.collection.refresh(environment);
+    }
+
     pub fn update(&mut self, msg: CollectMsg, lessons: &[Lesson], environment: &mut dyn PageEnvironment) {
         match msg {
             CollectMsg::Text(text) => self.text = text,

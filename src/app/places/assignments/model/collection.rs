@@ -1,6 +1,6 @@
 //! The [results](crate::app::places::assignments::model::submission::Submission) that a lecturer has collected for one
 //! assignment. Each result that is found in a paste, a file or a mail becomes an [`Entry`]. A student may hand in
-//! several, so this file also decides which one counts, and grades it.
+//! several, so this file also merges those that agree, decides which one counts, and grades it.
 //!
 //! Only the received text is stored. Grading generates each problem again, one per call, so that the caller can spread
 //! it over time.
@@ -15,6 +15,7 @@ use crate::label;
 use crate::lesson::Lesson;
 use crate::practice::Mark;
 use crate::scenario::plain;
+use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
 const FILE_NAME_MAX: usize = 120;
@@ -80,6 +81,8 @@ pub enum Status {
     Identical,
     /// A later result has the same answers and more.
     Superseded,
+    /// It agrees with the counted result, which is graded with the answers of both.
+    Merged,
     OtherAssignment,
     Damaged,
     NewerVersion,
@@ -91,7 +94,9 @@ pub enum Status {
 /// One received result, or the placeholder for a file without one.
 pub struct Entry {
     pub received: ReceivedResult,
-    /// The decoded result; `None` if it cannot be read.
+    /// The result as it was received; `None` if it cannot be read.
+    decoded: Option<Submission>,
+    /// What is graded. For a counted entry, that includes the results that were merged into it.
     pub submission: Option<Submission>,
     /// The student, even if the rest of the result is damaged.
     pub student_id: Option<StudentId>,
@@ -118,10 +123,20 @@ impl Entry {
         Self {
             student_id: student_id_in(symbols),
             received,
+            decoded: submission.clone().ok(),
             submission: submission.ok(),
             status,
             marks: Vec::new(),
             challenge_grades: Vec::new(),
+        }
+    }
+
+    /// Changes what is graded, which discards the grades of anything else.
+    fn set_submission(&mut self, submission: Submission) {
+        if self.submission.as_ref() != Some(&submission) {
+            self.submission = Some(submission);
+            self.marks.clear();
+            self.challenge_grades.clear();
         }
     }
 
@@ -138,6 +153,9 @@ impl Entry {
         self.is_counted() || self.status == Status::Conflicting
     }
 }
+
+/// One of a student's different results, and the index of its entry.
+type Version = (usize, Submission);
 
 pub struct Collection {
     pub assignment: Assignment,
@@ -270,42 +288,45 @@ impl Collection {
         }
     }
 
-    /// Sets the status of this assignment's results. Of a student's results, the one with the most answers counts, then
-    /// the one that admits the most help, then the first.
+    /// Sets the status of this assignment's results, and what is graded for each.
     fn classify(&mut self) {
-        let mut statuses = Vec::new();
-        // The different results of each student, with the indexes of their entries.
-        let mut versions_by_student = BTreeMap::<&str, Vec<(usize, &Submission)>>::new();
-        for (index, entry) in self.entries.iter().enumerate() {
-            let submission = entry.submission.as_ref().filter(|submission| submission.assignment == self.assignment);
+        let mut versions_by_student = BTreeMap::<String, Vec<Version>>::new();
+        for (index, entry) in self.entries.iter_mut().enumerate() {
+            let submission = entry.decoded.clone().filter(|submission| submission.assignment == self.assignment);
             let Some(submission) = submission else { continue };
-            let versions = versions_by_student.entry(submission.student_id.key()).or_default();
-            if versions.iter().any(|(_, other)| other.includes(submission) && submission.includes(other)) {
-                statuses.push((index, Status::Identical));
+            let versions = versions_by_student.entry(submission.student_id.key().to_owned()).or_default();
+            if versions.iter().any(|(_, other)| other.includes(&submission) && submission.includes(other)) {
+                entry.status = Status::Identical;
             } else {
                 versions.push((index, submission));
             }
         }
-        for versions in versions_by_student.values() {
-            // `max_by_key` returns the last of equal elements, so the list is reversed to prefer the first.
-            let Some(&(counted_index, counted_submission)) = versions
-                .iter()
-                .rev()
-                .max_by_key(|(_, submission)| (submission.answered_count(), submission.total_help()))
-            else {
-                continue;
+        for versions in versions_by_student.into_values() {
+            self.merge_versions(versions);
+        }
+    }
+
+    /// Of a student's results, the one with the most answers counts, then the one that admits the most help, then the
+    /// first. In the same order, each of the others is merged into it if they agree.
+    fn merge_versions(&mut self, mut versions: Vec<Version>) {
+        versions.sort_by_key(|(_, submission)| Reverse((submission.answered_count(), submission.total_help())));
+        let mut versions = versions.into_iter();
+        let Some((counted_index, counted)) = versions.next() else { return };
+        let (mut merged, mut counted_status) = (counted.clone(), Status::Counted);
+        for (index, submission) in versions {
+            self.entries[index].status = if counted.includes(&submission) {
+                Status::Superseded
+            } else if merged.agrees_with(&submission) {
+                merged.merge(&submission);
+                Status::Merged
+            } else {
+                counted_status = Status::CountedDespiteConflict;
+                Status::Conflicting
             };
-            let do_all_agree = versions.iter().all(|(_, submission)| counted_submission.includes(submission));
-            statuses.extend(versions.iter().map(|&(index, submission)| match index == counted_index {
-                true if do_all_agree => (index, Status::Counted),
-                true => (index, Status::CountedDespiteConflict),
-                false if counted_submission.includes(submission) => (index, Status::Superseded),
-                false => (index, Status::Conflicting),
-            }));
+            self.entries[index].set_submission(submission);
         }
-        for (index, status) in statuses {
-            self.entries[index].status = status;
-        }
+        self.entries[counted_index].status = counted_status;
+        self.entries[counted_index].set_submission(merged);
     }
 
     /// The numbers of graded problems and of all problems to grade.

@@ -1,9 +1,12 @@
 //! The form in which a lecturer creates an [assignment](crate::app::places::assignments): a title, the number of
-//! problems of each kind, and the lessons' challenges to include.
+//! problems of each kind, and the lessons' challenges to include. The students' link of an existing assignment leads
+//! from here to its results.
 
 use super::assignment::{Assignment, KINDS};
 use super::pages::AssignmentPage;
 use crate::app::common::model::environment::PageEnvironment;
+use crate::app::common::model::route::Route;
+use crate::label;
 use crate::practice::Kind;
 
 #[derive(Clone, Debug)]
@@ -13,6 +16,10 @@ pub enum CreateMsg {
     /// Adds or removes the challenge with this key.
     ToggleChallenge(u32),
     Submit,
+    /// The students' link of an existing assignment, as typed.
+    Link(String),
+    /// Opens the page that collects the results for that link.
+    Collect,
 }
 
 #[derive(Debug)]
@@ -23,6 +30,9 @@ pub struct CreateForm {
     pub challenge_keys: Vec<u32>,
     /// Whether an invalid form shows its error, which it does only after the first attempt to submit it.
     pub shows_error: bool,
+    pub link: String,
+    /// Why `link` could not be opened.
+    pub link_error: Option<String>,
 }
 
 impl Default for CreateForm {
@@ -32,12 +42,14 @@ impl Default for CreateForm {
             count_texts: KINDS.map(|kind| if kind == Kind::Node { "0" } else { "2" }.to_owned()),
             challenge_keys: Vec::new(),
             shows_error: false,
+            link: String::new(),
+            link_error: None,
         }
     }
 }
 
 impl CreateForm {
-    /// Returns the lecturer's page once the assignment is created.
+    /// Returns the lecturer's page once an assignment is created or opened.
     pub fn update(&mut self, msg: CreateMsg, environment: &mut dyn PageEnvironment) -> Option<AssignmentPage> {
         match msg {
             CreateMsg::Title(text) => self.title = text,
@@ -54,7 +66,25 @@ impl CreateForm {
                     Err(_) => self.shows_error = true,
                 }
             }
+            CreateMsg::Link(text) => (self.link, self.link_error) = (text, None),
+            CreateMsg::Collect => match collect_page(&self.link) {
+                Ok(page) => {
+                    self.link.clear();
+                    return Some(page);
+                }
+                Err(error) => self.link_error = Some(error),
+            },
         }
         None
+    }
+}
+
+/// The lecturer's page of the assignment in a link. The error is a message for the user.
+fn collect_page(link: &str) -> Result<AssignmentPage, String> {
+    match AssignmentPage::from_subject(&Route::parse(link.trim()).subject).transpose()? {
+        Some(AssignmentPage::Solve(assignment, title) | AssignmentPage::Collect(assignment, title)) => {
+            Ok(AssignmentPage::Collect(assignment, title))
+        }
+        Some(AssignmentPage::Create) | None => Err(label!("assignment-not-a-link")),
     }
 }

@@ -21,8 +21,8 @@ pub enum SolveMsg {
     /// Shows a problem, or the result.
     Show(Option<usize>),
     Answer(AnswerMsg),
-    /// Records again that challenges solved in this browser count for this student (see [`claim`]), because they may be
-    /// about to open one in another tab.
+    /// Makes this student the one whom a new tab offers (see [`claim`]), because they may be about to open a challenge
+    /// in one.
     ClaimChallenges,
 }
 

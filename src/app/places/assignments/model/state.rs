@@ -41,8 +41,7 @@ impl Assignments {
                     .collect_pages
                     .entry(assignment.code_digits())
                     .or_insert_with(|| CollectPage::new(*assignment, environment));
-                collect_page.is_reading = false;
-                collect_page.collection.refresh(environment);
+                collect_page.reopen(environment);
             }
         }
     }

@@ -78,7 +78,7 @@ pub fn student_id_in(symbols: &str) -> Option<StudentId> {
     StudentId::new(&from_hex(symbols.get(1..)?.split_once('X')?.0)?).ok()
 }
 
-fn from_hex(digits: &str) -> Option<String> {
+pub fn from_hex(digits: &str) -> Option<String> {
     let byte_at = |offset| u8::from_str_radix(digits.get(offset..offset + 2)?, 16).ok();
     String::from_utf8((0..digits.len()).step_by(2).map(byte_at).collect::<Option<_>>()?).ok()
 }
@@ -150,6 +150,25 @@ impl Submission {
     /// The number of answered problems and solved challenges.
     pub fn answered_count(&self) -> usize {
         self.answers.iter().flatten().count() + self.solution_links.iter().filter(|link| !link.is_empty()).count()
+    }
+
+    /// Whether both have the same answer wherever both have one. Two solutions of a challenge never disagree.
+    pub fn agrees_with(&self, other: &Self) -> bool {
+        zip(&self.answers, &other.answers).all(|(own, other)| own.is_none() || other.is_none() || own == other)
+    }
+
+    /// Adds the answers and solutions that only `other` has. A later result repeats the help of an earlier one, so
+    /// each count becomes the higher of the two, and not their sum.
+    pub fn merge(&mut self, other: &Self) {
+        for (own, other) in zip(&mut self.answers, &other.answers).filter(|(own, _)| own.is_none()) {
+            own.clone_from(other);
+        }
+        for (own, other) in zip(&mut self.solution_links, &other.solution_links).filter(|(own, _)| own.is_empty()) {
+            own.clone_from(other);
+        }
+        for (own, &other) in zip(self.help_counts.iter_mut().flatten(), other.help_counts.iter().flatten()) {
+            *own = other.max(*own);
+        }
     }
 
     /// Whether this has every answer and all the help of another result.

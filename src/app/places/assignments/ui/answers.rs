@@ -1,5 +1,5 @@
 //! Renders the review of one student's answers to an [assignment](crate::app::places::assignments). The student sees
-//! which rules they missed, and the lecturer sees every answer beside its solution.
+//! which rules they missed, and the lecturer sees each given answer beside its solution.
 
 use crate::app::common::model::route::Subject;
 use crate::app::common::ui::address;
@@ -75,24 +75,22 @@ pub fn for_student(work: &StudentWork, lessons: &[Lesson]) -> Html {
     }
 }
 
-/// Every answer beside the solution, and a link to each run.
+/// Every answer beside its solution, and a link to each run. A student can open this for their own result, so an
+/// unanswered problem shows no solution.
 pub fn submission_review(
     Submission { assignment, student_id, answers, solution_links, help_counts: help }: &Submission,
     lessons: &[Lesson],
 ) -> Html {
     let review_answer = |(index, (seed, student_answer)): (usize, (_, &Option<Vec<Vec<u64>>>))| {
         let (problem, number) = (generate_problem(seed), index + 1);
-        let status_text = match student_answer {
-            None => label!("assignment-step-open", number = number),
-            Some(student_answer) if problem.is_solved_by(student_answer) => {
-                label!("assignment-step-correct", number = number)
-            }
-            Some(_) => label!("assignment-step-wrong", number = number),
+        let summary = |status_id| format!("{} · {}", label!(status_id, number = number), kind_question(problem.kind));
+        let Some(student_answer) = student_answer else {
+            return html! { <p class="unanswered">{ summary("assignment-step-open") }</p> };
         };
+        let status_id =
+            if problem.is_solved_by(student_answer) { "assignment-step-correct" } else { "assignment-step-wrong" };
         // A problem consists of one or more decisions. Each is shown with its part of the student's answer.
-        let mut answer_parts = problem
-            .split_answer(student_answer.as_deref().unwrap_or_default())
-            .map(|(_, student_answer)| student_answer);
+        let mut answer_parts = problem.split_answer(student_answer).map(|(_, student_answer)| student_answer);
         let review_decision = |subproblem| {
             html! {
                 <>
@@ -104,7 +102,7 @@ pub fn submission_review(
         };
         html! {
             <details>
-                <summary>{ status_text }{ " · " }{ kind_question(problem.kind) }</summary>
+                <summary>{ summary(status_id) }</summary>
                 { for problem.decisions().iter().map(review_decision) }
             </details>
         }

@@ -7,6 +7,7 @@ use crate::app::common::ui::button::{Button, ButtonKind};
 use crate::app::places::assignments::model::assignment::{Assignment, ChallengeFormat, challenge_key};
 use crate::app::places::assignments::model::challenges::challenge_lesson;
 use crate::app::places::assignments::model::solve::SolveMsg;
+use crate::app::places::assignments::model::student_id::StudentId;
 use crate::app::places::assignments::model::work::StudentWork;
 use crate::app::places::practice::model::AnswerMsg;
 use crate::label;
@@ -38,7 +39,7 @@ pub fn help_usage_text(help_counts: &[usize]) -> String {
 }
 
 /// Renders the assignment's challenge at `challenge_index`, which counts only the challenges. Any click or focus sends
-/// [`SolveMsg::ClaimChallenges`], so that a solution counts for this student even if the lesson opens in a new tab.
+/// [`SolveMsg::ClaimChallenges`], so that a new tab offers to continue as this student.
 pub fn challenge_problem(
     work: &StudentWork,
     challenge_index: usize,
@@ -89,5 +90,22 @@ pub fn challenge_problem(
                 </Button>
             </p>
         </main>
+    }
+}
+
+/// Takes the place of a challenge's card until the user has said whether they are the student who last worked on it.
+pub fn student_question(student_id: &StudentId, on_answer: &Callback<bool>) -> Html {
+    let id = student_id.display_text();
+    html! {
+        <section class="lesson" tabindex="-1" aria-label={label!("assignment-id")}>
+            <div class="question" data-announce="true">
+                <h1 class="headline" tabindex="-1">{ label!("assignment-ask-student", id = id.clone()) }</h1>
+                <p class="says">{ label!("assignment-ask-student-about", id = id.clone()) }</p>
+            </div>
+            <p class="do">
+                <Button onclick={on_answer.reform(|_| true)}>{ label!("assignment-continue-as", id = id) }</Button>
+                <Button onclick={on_answer.reform(|_| false)}>{ label!("assignment-only-practise") }</Button>
+            </p>
+        </section>
     }
 }

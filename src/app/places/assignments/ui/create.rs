@@ -13,6 +13,35 @@ use crate::lesson::Lesson;
 use crate::practice::Kind;
 use yew::prelude::*;
 
+/// Opens the results of an assignment that this browser does not list.
+fn link_form(form: &CreateForm, send: &Callback<CreateMsg>) -> Html {
+    let onsubmit = send.reform(|event: SubmitEvent| {
+        event.prevent_default();
+        CreateMsg::Collect
+    });
+    html! {
+        <form {onsubmit}>
+            <label class="field">
+                { label!("assignment-collect-link") }
+                <input
+                    type="text"
+                    autocomplete="off"
+                    spellcheck="false"
+                    value={form.link.clone()}
+                    aria-invalid={form.link_error.is_some().to_string()}
+                    oninput={send.reform(|event| CreateMsg::Link(input_value(&event)))}
+                />
+            </label>
+            if let Some(error) = form.link_error.clone() {
+                <p class="wrong" role="alert">{ error }</p>
+            }
+            <p class="do">
+                <Button submit=true>{ label!("assignment-collect") }</Button>
+            </p>
+        </form>
+    }
+}
+
 pub fn creation_page(form: &CreateForm, lessons: &[Lesson], send: &Callback<CreateMsg>) -> Html {
     let onsubmit = send.reform(|event: SubmitEvent| {
         event.prevent_default();
@@ -101,6 +130,8 @@ pub fn creation_page(form: &CreateForm, lessons: &[Lesson], send: &Callback<Crea
                 <h2>{ label!("assignment-earlier") }</h2>
                 <ul>{ for earlier_assignments.into_iter().map(assignment_item) }</ul>
             }
+            <h2>{ label!("assignment-collect") }</h2>
+            { link_form(form, send) }
         </main>
     }
 }

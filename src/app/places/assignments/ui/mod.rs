@@ -1,7 +1,7 @@
 //! Components. They are shown within the practice page.
 
 pub mod answers;
-mod challenge;
+pub mod challenge;
 pub mod collect;
 pub mod copyable;
 pub mod create;

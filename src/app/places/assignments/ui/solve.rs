@@ -3,13 +3,12 @@
 
 use super::answers::for_student;
 use super::copyable::Copyable;
-use crate::app::common::ui::address;
 use crate::app::common::ui::bridge::download;
 use crate::app::common::ui::button::{Button, ButtonKind};
 use crate::app::common::ui::number_field::input_value;
 use crate::app::places::assignments::model::assignment::Assignment;
 use crate::app::places::assignments::model::challenges::is_solved;
-use crate::app::places::assignments::model::pages::{AssignmentPage, heading};
+use crate::app::places::assignments::model::pages::heading;
 use crate::app::places::assignments::model::solve::{SolveMsg, SolvePage};
 use crate::app::places::assignments::model::work::StudentWork;
 use crate::app::places::assignments::ui::challenge::challenge_problem;
@@ -20,7 +19,7 @@ use crate::lesson::Lesson;
 use yew::prelude::*;
 
 /// The score and the text to hand in. The page links to the challenges, so any click or focus sends
-/// [`SolveMsg::ClaimChallenges`], which makes their solutions count for this student.
+/// [`SolveMsg::ClaimChallenges`], so that a new tab offers to continue as this student.
 fn result_page(work: &StudentWork, lessons: &[Lesson], send: &Callback<SolveMsg>) -> Html {
     let (task_count, result_text) = (work.assignment.task_count(), work.result_text());
     let solved_challenges = work
@@ -110,14 +109,6 @@ fn id_form(solve_page: &SolvePage, assignment: &Assignment, title: &str, send: &
                 </p>
             </form>
             <p class="note">{ label!("assignment-not-secure") }</p>
-            <p class="note">
-                <Button
-                    kind={ButtonKind::Text}
-                    href={address::of(AssignmentPage::Collect(*assignment, title.to_owned()))}
-                >
-                    { label!("assignment-for-lecturers") }
-                </Button>
-            </p>
         </main>
     }
 }

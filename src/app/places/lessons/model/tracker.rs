@@ -10,7 +10,8 @@ use super::progress::LessonProgress;
 use crate::app::common::model::environment::{LoadedLessons, PageEnvironment};
 use crate::app::common::model::route::{Route, Subject};
 use crate::app::places::assignments::model::assignment::challenge_key;
-use crate::app::places::assignments::model::{challenges, help};
+use crate::app::places::assignments::model::challenges::{self, OfferedClaim};
+use crate::app::places::assignments::model::help;
 use crate::app::stage::run::model::lesson_player::LessonPlayer;
 use crate::app::stage::saved_runs::model::current::Runs;
 use crate::document::encoded_run::EncodedRun;
@@ -38,6 +39,8 @@ pub struct LessonTracker {
     pub goal_name: String,
     /// The assignment and the student for whom the lesson's challenge counts, if there are any.
     owner: Option<String>,
+    /// Set while the open challenge asks whether the user is the student who last worked in this browser.
+    pub offered_claim: Option<OfferedClaim>,
     /// The progress after the previous message; `None` outside a lesson.
     last_progress: Option<LessonProgress>,
     saved_progress: LessonProgress,
@@ -72,6 +75,7 @@ impl LessonTracker {
 
     /// Reads for whom the lesson's challenge counts now. Returns true if that has changed.
     pub fn update_owner(&mut self, course: &Course, environment: &dyn PageEnvironment) -> bool {
+        self.offered_claim = course.graded_attempt().and_then(|_| OfferedClaim::for_lesson(course.name(), environment));
         let owner = challenges::claim_for_lesson(course.name(), environment).map(|(owner, _)| owner);
         std::mem::replace(&mut self.owner, owner) != self.owner
     }

@@ -7,6 +7,7 @@ use crate::app::places::assignments::model::solve::SolveMsg;
 use crate::app::places::assignments::model::state::AssignmentMsg;
 use crate::app::places::lessons::model::message::ListMsg;
 use crate::app::shell::model::app::AppMsg;
+use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::model::places::Place;
 use crate::app::stage::chapter::model::card::card;
 use crate::app::stage::run::model::effect::Effect;
@@ -32,6 +33,17 @@ impl BrowserTab {
         }
     }
 
+    /// Opens the challenge in a new tab, and confirms the student.
+    fn beside_as_student(&self) -> Self {
+        let mut tab = self.beside(CHALLENGE);
+        tab.send(PageMsg::ContinueAsStudent(true));
+        tab
+    }
+
+    fn offered_student(&self) -> Option<&str> {
+        self.page().lesson_tracker.offered_claim.as_ref().map(|claim| claim.student_id.text())
+    }
+
     fn solve(&mut self) {
         [restart(4), restart(5), time_out(4)].into_iter().for_each(|msg| self.play(msg));
     }
@@ -51,7 +63,7 @@ fn a_solution_counts_for_no_other_student_or_assignment_however_they_reach_the_c
             tab.reload();
             tab.back();
         },
-        |tab| *tab = tab.beside(CHALLENGE),
+        |tab| *tab = tab.beside_as_student(),
     ];
     for (number, open) in ways.into_iter().enumerate() {
         for (serial, id) in [(7, "1005"), (8, "1001")] {
@@ -70,6 +82,29 @@ fn a_solution_counts_for_no_other_student_or_assignment_however_they_reach_the_c
 }
 
 #[test]
+fn a_new_tab_charges_help_and_credits_a_solution_only_after_the_student_has_confirmed_their_id() {
+    for (answer, hints_and_solutions) in [(None, (0, 0)), (Some(false), (0, 0)), (Some(true), (1, 1))] {
+        let mut first_tab = BrowserTab::sandbox();
+        first_tab.sign_in(7, "ann");
+        assert_eq!(first_tab.beside("?lesson=who-leads&chapter=2").offered_student(), None);
+        let mut tab = first_tab.beside(CHALLENGE);
+        assert_eq!(tab.offered_student(), Some("ann"));
+        if let Some(is_accepted) = answer {
+            tab.send(PageMsg::ContinueAsStudent(is_accepted));
+            tab.reload();
+            assert_eq!(tab.offered_student(), None);
+        }
+        tab.send(Effect::Challenge(ChallengeMsg::Hint));
+        tab.solve();
+
+        first_tab.reload();
+        let solve_page = first_tab.app.place_states().assignments.solve_pages.values().next().unwrap();
+        let work = solve_page.work.as_ref().unwrap();
+        assert_eq!((work.help_counts[0][0], work.answered_count()), hints_and_solutions, "{answer:?}");
+    }
+}
+
+#[test]
 fn students_who_share_a_browser_each_continue_their_own_attempt() {
     let mut tab = BrowserTab::sandbox();
     let attempts = [("ada", 4), ("bo", 5)].map(|(id, node)| {
@@ -80,7 +115,7 @@ fn students_who_share_a_browser_each_continue_their_own_attempt() {
     });
     for (id, attempt) in attempts {
         tab.sign_in(7, id);
-        assert_eq!(tab.beside(CHALLENGE).moment(), attempt, "{id}");
+        assert_eq!(tab.beside_as_student().moment(), attempt, "{id}");
         tab.follow(CHALLENGE);
         assert_eq!(tab.moment(), attempt, "{id}");
     }

@@ -297,3 +297,19 @@ fn the_next_visit_continues_at_a_chapter_that_was_reached_by_a_link() {
         }
     }
 }
+
+#[test]
+fn the_students_link_pasted_into_the_creation_form_opens_its_results() {
+    const STUDENTS: &str = "?title=Week+3&assignment=1-0202020202-482913-9EF4AFD4";
+    let paste = |link: &str| {
+        let mut tab = BrowserTab::open("?assignment");
+        for msg in [CreateMsg::Link(link.into()), CreateMsg::Collect] {
+            tab.send(AppMsg::Assignment(AssignmentMsg::Create(msg)));
+        }
+        (tab.url().to_owned(), tab.app.place_states().assignments.create_form.link_error.is_some())
+    };
+    assert_eq!(paste(&format!(" https://example.org/raft/{STUDENTS} ")), (format!("{STUDENTS}&collect"), false));
+    for link in ["", "Week 3", "?assignment", "?lesson=who-leads", &STUDENTS[..STUDENTS.len() - 1]] {
+        assert!(matches!(paste(link), (url, true) if !url.contains("collect")), "{link}");
+    }
+}

@@ -43,7 +43,7 @@ fn solve_first_challenge(before: &[Effect], storage: &mut Storage) -> Option<Not
 }
 
 #[test]
-fn a_solution_counts_from_a_new_tab_and_with_full_storage_but_not_after_the_student_has_left() {
+fn a_solution_counts_with_full_storage_but_not_after_the_student_has_left() {
     let assignment = Assignment::new(&[], &[challenge_key("who-leads")], 7).unwrap();
     let outcome = |change: fn(StudentWork, &mut Storage)| {
         let storage = &mut Storage::default();
@@ -53,7 +53,7 @@ fn a_solution_counts_from_a_new_tab_and_with_full_storage_but_not_after_the_stud
         let work = StudentWork::open(assignment, student_id("ada"), storage);
         (work.answered_count(), work.is_saved, is_warned)
     };
-    assert_eq!(outcome(|_, storage| storage.session.borrow_mut().clear()), (1, true, false));
+    assert_eq!(outcome(|_, storage| storage.session.borrow_mut().clear()), (0, true, false));
     assert_eq!(outcome(|_, storage| storage.is_full = true), (1, false, true));
     assert_eq!(outcome(|work, storage| work.close(storage)), (0, true, false));
 }

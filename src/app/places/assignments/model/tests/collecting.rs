@@ -63,6 +63,47 @@ fn results_are_graded_by_student_and_by_the_rule_behind_each_field() {
 }
 
 #[test]
+fn work_from_two_devices_is_merged_until_one_result_is_removed() {
+    let storage = &mut Storage::default();
+    let mut collection = Collection::open(small(), storage);
+    let [first, second] = [1, 0].map(|unanswered| without(unanswered, solved(small(), "ann")).encode());
+    paste(&mut collection, &first, storage).unwrap();
+    let alone = report(&mut collection).student_table;
+    paste(&mut collection, &second, storage).unwrap();
+    let Report { student_table, notice_table, .. } = report(&mut collection);
+    assert_eq!(lines(&student_table), ["ann|2|2|1|1||"]);
+    assert!(matches!(&lines(&notice_table)[..], [notice] if notice.starts_with("ann|Merged")));
+    collection.remove(Some(1), storage);
+    assert_eq!(report(&mut collection).student_table, alone);
+}
+
+#[test]
+fn a_result_that_contradicts_a_merged_answer_is_not_counted() {
+    let (storage, ann) = (&mut Storage::default(), solved(small(), "ann"));
+    let mut collection = Collection::open(small(), storage);
+    let results = [without(0, ann.clone()), with_wrong_term(without(1, ann.clone())), without(1, ann)];
+    paste(&mut collection, &results.map(|result| result.encode()).join(" "), storage).unwrap();
+    let statuses: Vec<_> = collection.entries.iter().map(|entry| entry.status).collect();
+    assert_eq!(statuses, [Status::CountedDespiteConflict, Status::Merged, Status::Conflicting]);
+    assert!(lines(&report(&mut collection).student_table)[0].starts_with("ann|1|2|"));
+}
+
+#[test]
+fn merged_results_keep_each_solved_challenge_and_the_help_from_both_devices() {
+    let (storage, assignment) = (&mut Storage::default(), Assignment::new(&["1".into()], &[1, 2], 7).unwrap());
+    let result = |links: [&str; 2], hints: [usize; 2]| Submission {
+        solution_links: links.map(String::from).into(),
+        help_counts: hints.map(|hints| vec![hints, 0, 0]).into(),
+        ..solved(assignment, "ann")
+    };
+    let mut collection = Collection::open(assignment, storage);
+    let results = [result(["laptop", "laptop"], [1, 0]), result(["phone", ""], [0, 2])];
+    paste(&mut collection, &results.map(|result| result.encode()).join(" "), storage).unwrap();
+    let counted = &collection.entries[0];
+    assert_eq!((counted.status, &counted.submission), (Status::Counted, &Some(result(["laptop"; 2], [1, 2]))));
+}
+
+#[test]
 fn every_rule_has_a_name() {
     for rule in Kind::SINGLE_QUESTION.into_iter().flat_map(Kind::marked_rules) {
         assert!(!rule_name(rule).contains(rule.id));

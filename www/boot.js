@@ -130,6 +130,15 @@ async function compile(response) {
   return canStream ? WebAssembly.compileStreaming(response) : WebAssembly.compile(await response.arrayBuffer());
 }
 
+/**
+ * The gzip copy may be damaged, or the browser may have cached a host's fallback page, so this tries the plain file once.
+ * @param {Error} error Why the first download did not compile.
+ */
+async function compilePlainFile(error) {
+  if (isForbidden()) throw error;
+  return compile(await fetch(here("wasm"), { cache: "reload" }));
+}
+
 /** Whether a policy forbids WebAssembly: then even the empty module does not compile. */
 function isForbidden() {
   try {
@@ -194,7 +203,7 @@ async function start() {
   };
   // Compiling reports a download that fails.
   if (response.ok) opening.follow(response, Number(tag.dataset.bytes)).catch(() => {});
-  const [program, glue, bridge] = await Promise.all([compile(response), import(here("js")), loadBridge()]);
+  const [program, glue, bridge] = await Promise.all([compile(response).catch(compilePlainFile), import(here("js")), loadBridge()]);
   await pause();
   await glue.default({ module_or_path: program });
   globalThis.fetchAsset = bridge.fetchAsset;

@@ -23,14 +23,16 @@ async function fetchGzipCopy(url, options) {
 }
 
 /**
- * A host that compresses the plain file may use Brotli, which is smaller than the gzip copy.
+ * A host that compresses the plain file may use Brotli, which is smaller than the gzip copy. Damage to the copy
+ * shows only while the body is read, so the caller then tries the plain file.
  * @param {string} url
  * @param {RequestInit} [options]
  * @returns {Promise<Response>}
  */
 async function fetchWasm(url, options) {
-  const headers = await fetch(url, { method: "HEAD", cache: "no-store" }).then((response) => response.headers, () => undefined);
-  const copy = headers?.has("content-encoding") ? undefined : await fetchGzipCopy(url, options).catch(() => undefined);
+  const head = await fetch(url, { method: "HEAD", cache: "no-store" }).catch(() => undefined);
+  const isCompressed = head?.ok && head.headers.has("content-encoding");
+  const copy = isCompressed ? undefined : await fetchGzipCopy(url, options).catch(() => undefined);
   return copy ?? fetch(url, options);
 }
 

@@ -11,6 +11,7 @@ const ours = `raftwerk@${scope} `;
 const legacy = "raftwerk ";
 // A name with a hash in it stands for one content only. Leading zeros of the hash may be missing.
 const isHashed = (name) => /-[0-9a-f]{8,16}(_bg)?\.\w+$/.test(name);
+const isProgram = (name) => name.endsWith(".wasm");
 
 /**
  * The group with which a file is cached once it is in use: a language, the lessons, the log reader or the recorder. "en" is
@@ -37,21 +38,37 @@ async function keep(group = "en") {
   const used = new Set(["en", group, ...group === "en" ? [] : ["lessons"], ...await cachedGroups()]);
   const kept = new Set((await cache.keys()).map(({ url }) => url));
   const missing = files.filter((name) => used.has(groupOf(name)) && !kept.has(new URL(name, scope).href));
-  const request = (name) => new Request(name, { cache: isHashed(name) || name.endsWith(".woff2") ? "force-cache" : "no-cache" });
-  const isProgram = (name) => name.endsWith(".wasm");
-  await Promise.all(missing.filter(isProgram).map((name) => keepProgram(cache, name)));
-  await cache.addAll(missing.filter((name) => !isProgram(name)).map(request));
+  const responses = await Promise.all(missing.map(download));
+  await Promise.all(missing.map((name, index) => cache.put(name, responses[index])));
 }
 
 /**
- * A program is cached unpacked, under its plain name. On a first visit, its download is still in the browser's cache.
- * @param {Cache} cache
+ * Reads a response to its end, and throws unless it is the file. Some hosts answer for a missing file with a page and
+ * status 200, which would break every visit once it is cached.
+ * @param {string} name
+ * @param {Response} response
+ */
+async function verified(name, response) {
+  if (!response.ok) throw new Error(`${name}: HTTP ${response.status}`);
+  const content = await response.blob();
+  const start = await content.slice(0, 100).text();
+  const isFile = isProgram(name) ? start.startsWith("\0asm") : name === "./" || !/^\s*<(!doctype )?html/i.test(start);
+  if (!isFile) throw new Error(`${name}: the host sent something else`);
+  return new Response(content, response);
+}
+
+/**
+ * Downloads a file for the cache; a program is unpacked. On a first visit, the browser's own cache still has it. That
+ * copy or the host's gzip copy may be damaged, so a second attempt asks the host for the plain file.
  * @param {string} name
  */
-async function keepProgram(cache, name) {
-  const response = await fetchWasm(name, { cache: "force-cache" });
-  if (!response.ok) throw new Error(`${name}: HTTP ${response.status}`);
-  await cache.put(name, response);
+async function download(name) {
+  const cache = isHashed(name) || name.endsWith(".woff2") ? "force-cache" : "no-cache";
+  try {
+    return await verified(name, await (isProgram(name) ? fetchWasm : fetch)(name, { cache }));
+  } catch {
+    return verified(name, await fetch(name, { cache: "reload" }));
+  }
 }
 
 async function isOurs(name) {
@@ -80,8 +97,10 @@ async function answer(request) {
 
 // The log and mail readers and the recorder are not part of a first visit. They are cached when they are first used.
 async function fetchMissing(request) {
-  const response = await (request.url.endsWith(".wasm") ? fetchWasm(request.url) : fetch(request));
-  if (response.ok && files.length > 1 && /\/(raftwerk-logs-\w+\.(js|wasm)|recorder-\w+\.go)$/.test(request.url)) {
+  const isOnDemand = /\/(raftwerk-logs-\w+\.(js|wasm)|recorder\.go-\w+\.txt)$/.test(request.url);
+  if (!isOnDemand && !isProgram(request.url)) return fetch(request);
+  const response = await download(request.url);
+  if (isOnDemand && files.length > 1) {
     await caches.open(ours + version).then((cache) => cache.put(request, response.clone())).catch(() => {});
   }
   return response;

@@ -26,7 +26,7 @@ export const load = (name) => createRequire(`${npm}/`)(join(npm, name));
 /** Imports a module by path. On Windows, `import` takes only URLs. */
 export const importFile = (...parts) => import(pathToFileURL(join(...parts)).href);
 
-const types = { ".html": "text/html", ".js": "text/javascript", ".css": "text/css", ".wasm": "application/wasm", ".json": "application/json", ".svg": "image/svg+xml", ".woff2": "font/woff2", ".webmanifest": "application/manifest+json", ".png": "image/png" };
+const types = { ".html": "text/html", ".js": "text/javascript", ".css": "text/css", ".wasm": "application/wasm", ".json": "application/json", ".svg": "image/svg+xml", ".woff2": "font/woff2", ".txt": "text/plain", ".png": "image/png" };
 
 const lastServed = new Map();
 

@@ -1,4 +1,4 @@
-// The page's wasm travels compressed from any static host, and only once.
+// The page starts on any static host. Its wasm travels compressed, and only once.
 
 import assert from "node:assert/strict";
 import { cpSync, mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from "node:fs";
@@ -6,7 +6,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, test } from "node:test";
 import { gzipSync } from "node:zlib";
-import { open, ready, serve, site } from "./browser.mjs";
+import { button, open, ready, serve, site } from "./browser.mjs";
 import { startSite } from "./setup.mjs";
 
 const { browser } = await startSite({ isCold: true });
@@ -28,6 +28,11 @@ const HOSTS = {
   "sends the copy with Content-Encoding": { answer: answerCopy(200, { "content-encoding": "gzip" }, packed), downloads: [".wasm.gz"] },
   "refuses HEAD": { answer: (request, response) => request.method === "HEAD" && response.writeHead(405).end(), downloads: [".wasm.gz"] },
   "refuses the copy": { answer: answerCopy(403, {}), downloads: [".wasm.gz", ".wasm"] },
+  "has a truncated copy": { answer: answerCopy(200, {}, packed.subarray(0, packed.length >> 1)), downloads: [".wasm.gz", ".wasm"] },
+  "refuses the plain file with a compressed error page": {
+    answer: (request, response) => request.url.endsWith(".wasm") && response.writeHead(404, { "content-encoding": "gzip" }).end(gzipSync("Not found")),
+    downloads: [".wasm.gz"],
+  },
   "sends its front page instead of the copy": { answer: answerCopy(200, { "content-type": "text/html" }, index), downloads: [".wasm.gz", ".wasm"] },
 };
 
@@ -53,6 +58,47 @@ for (const [host, { encodings = [], answer, downloads }] of Object.entries(HOSTS
     await context.setOffline(true);
     await server.close();
     await page.goto(`${server.address}?view=simple`);
+    await ready(page);
+  });
+}
+
+test("from a host that knows only the default extensions of IIS, Chinese and the recorder load, and work offline", async (t) => {
+  const isKnown = ({ url }) => /(\/|\.(html|css|js|json|txt|wasm|gz|svg|png|woff2))(\?|$)/.test(url);
+  const refused = [];
+  const server = await serve(folder, { intercept: (request, response) => !isKnown(request) && refused.push(request.url) && response.writeHead(404).end() });
+  t.after(server.close);
+  const { page, context, close } = await open(browser, `${server.address}?lang=zh`, { real: true, serviceWorkers: "allow" });
+  t.after(close);
+  assert.match(await page.evaluate(async () => (await globalThis.fetchAsset("recorder.go")).text()), /package labrpc/);
+  await page.evaluate(() => navigator.serviceWorker.ready);
+  assert.deepEqual(refused, []);
+  await button(page, "设置").waitFor();
+
+  await context.setOffline(true);
+  await page.goto(`${server.address}?lang=en`);
+  await ready(page);
+});
+
+for (const [file, pattern] of [["program", /raftwerk-page-.*\.wasm/], ["script", /raftwerk-page-.*\.js/]]) {
+  test(`a host's fallback page is never cached as the ${file}, so the page starts once the host is repaired`, async (t) => {
+    let isBroken = true;
+    const fallback = (response) => response.writeHead(200, { "content-type": "text/html", "cache-control": "max-age=600" }).end(index);
+    const server = await serve(folder, { intercept: (request, response) => isBroken && pattern.test(request.url) && fallback(response) });
+    t.after(server.close);
+    const { page, context, close } = await open(browser, `${server.address}manifest.json`, { real: true, serviceWorkers: "allow", before: () => {} });
+    t.after(close);
+    const install = () => page.evaluate(async () => {
+      const { installing } = await navigator.serviceWorker.register("offline.js");
+      await new Promise((done) => { installing.onstatechange = done; });
+      return installing.state !== "redundant";
+    });
+    assert.equal(await install(), false);
+    isBroken = false;
+    assert.equal(await install(), true);
+
+    await page.evaluate(() => navigator.serviceWorker.ready);
+    await context.setOffline(true);
+    await page.goto(server.address);
     await ready(page);
   });
 }

@@ -99,7 +99,7 @@ async function hasChinese() {
 /** Changes a copy as a release with other Chinese text does: "设置" becomes "新设置", and the files get another hash. */
 function reviseChinese(folder) {
   const edit = (name, change) => writeFileSync(join(folder, name), change(readFileSync(join(folder, name), "utf8")));
-  const rehash = (text) => text.replace(/(\/zh(?:\/[\w-]+)?)-[0-9a-f]{16}\./g, "$1-0123456789abcdef.");
+  const rehash = (text) => text.replace(/(\/zh(?:\/[\w.-]+)?)-[0-9a-f]{16}\./g, "$1-0123456789abcdef.");
   const names = ["lessons", "locales/zh", "bridge"].flatMap((parent) => readdirSync(join(folder, parent)).map((name) => `${parent}/${name}`));
   for (const name of ["offline.js", ...names.filter((it) => it.includes("."))]) {
     edit(name, (text) => rehash(text).replaceAll("= 设置\n", "= 新设置\n"));
@@ -144,7 +144,7 @@ test("Chinese is downloaded when it is first selected, and then works offline", 
 });
 
 test("a language that cannot be downloaded is reported, and can be selected again", async (t) => {
-  const page = await visit(t, "", { before: (it) => it.route("**/locales/zh/page-*.ftl", (route) => route.abort(), { times: 1 }), real: true });
+  const page = await visit(t, "", { before: (it) => it.route("**/locales/zh/page.ftl-*", (route) => route.abort(), { times: 1 }), real: true });
   await button(page, "Settings").click();
   await button(page, "中文").click();
   await page.getByText("The language could not be downloaded.").waitFor();

@@ -98,7 +98,7 @@ test("a link is copied over plain HTTP, and in a frame of another site", async (
   };
   await page.goto(classroom + LINKS.election);
   assert.equal(await copyAndPaste(page), CLASS_HOST);
-  await page.goto(`${home.replace("127.0.0.1", "localhost")}page.webmanifest`);
+  await page.goto(`${home.replace("127.0.0.1", "localhost")}manifest.json`);
   await page.setContent(`<iframe width="1200" height="680" src="${home}${LINKS.election}"></iframe>`);
   assert.equal(await copyAndPaste(page.frameLocator("iframe")), "127.0.0.1");
 });

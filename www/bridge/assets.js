@@ -3,8 +3,8 @@
 /** The site builder writes this list. */
 const hashed = ["HASHED_FILES"];
 
-/** The hashed name of each file, by its plain name. */
-export const assets = new Map(hashed.map((name) => [name.replace(/-[0-9a-f]{16}(?=\.\w+$)/, ""), name]));
+/** The hashed name of each file, by its plain name. A file with an uncommon extension has `-HASH.txt` appended. */
+export const assets = new Map(hashed.map((name) => [name.replace(/-[0-9a-f]{16}(\.txt$|(?=\.\w+$))/, ""), name]));
 
 /**
  * Set by crates/site/assets/loader.js. `read` takes a file's name or its URL. `search` is the query at startup.

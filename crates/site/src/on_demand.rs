@@ -5,6 +5,18 @@ use crate::files::{LOG_READER, Site, content_hash, is_hashed, on_demand_group};
 use anyhow::{Context, Result};
 use std::collections::BTreeMap;
 
+/// IIS refuses a file whose extension it does not know, so files with these are published as `NAME.EXTENSION-HASH.txt`.
+const UNCOMMON_EXTENSIONS: [&str; 2] = ["ftl", "go"];
+
+/// `www/bridge/assets.js` reverses this.
+fn hashed_name(stem: &str, extension: &str, hash: &str) -> String {
+    if UNCOMMON_EXTENSIONS.contains(&extension) {
+        format!("{stem}.{extension}-{hash}.txt")
+    } else {
+        format!("{stem}-{hash}.{extension}")
+    }
+}
+
 impl Site {
     /// Adds the hashed names, and writes them into the scripts that load the files.
     pub fn hash_on_demand_files(&mut self) -> Result<()> {
@@ -58,7 +70,7 @@ impl Site {
         for files in groups.into_values() {
             let hash = content_hash(&files);
             for ((stem, extension), content) in files {
-                hashed_files.insert(format!("{stem}-{hash}.{extension}"), content.clone());
+                hashed_files.insert(hashed_name(stem, extension, &hash), content.clone());
             }
         }
         // The placeholder in the script is a string in an array, and so supplies the outer quotes.

@@ -119,6 +119,9 @@ test("a lecturer creates an assignment, three students solve it, and the table i
   await page.getByRole("link", { name: /^Create an assignment/ }).click();
   await page.getByRole("link", { name: "Week 3 & <i>4</i>" }).click();
   assert.deepEqual(await rows(page, "By student"), expected);
+  // The next row moves beneath the pointer.
+  await button(page.getByRole("region", { name: "By student" }), "Remove").first().dblclick();
+  assert.deepEqual(await rows(page, "By student"), expected.slice(1));
   await done();
 });
 

@@ -16,26 +16,72 @@ test("a double click answers once", async (t) => {
   assert.equal(await inspector(page).count(), 0);
 });
 
+/** Two clicks that the system counts as one double click. A user can set how slow that may be. */
+async function pressTwice(page, target, gapMs = 120) {
+  await page.mouse.move(...await centreOf(target));
+  for (const clickCount of [1, 2]) {
+    await page.mouse.down({ clickCount });
+    await page.mouse.up({ clickCount });
+    await pass(page, gapMs);
+  }
+}
+
+/** Sends what Chromium does when assistive technology presses an element. In SVG, the position is (0, 0). */
+const pressByAssistiveTechnology = (target) => target.evaluate((element) => {
+  element.focus();
+  for (const type of ["pointerdown", "mousedown", "pointerup", "mouseup", "click"]) {
+    element.dispatchEvent(new PointerEvent(type, { bubbles: true, cancelable: true, detail: 1, isPrimary: true, pointerType: "mouse" }));
+  }
+});
+
+test("assistive technology delivers the message whose arrow it presses", async (t) => {
+  const page = await visit(t, "?election");
+  await pressByAssistiveTechnology(node(page, 1));
+  await pass(page, 700);
+  await pressByAssistiveTechnology(page.locator(".message[aria-label*='from Node 1 to Node 2' i]"));
+  await pass(page, 1_500);
+  assert.equal(await page.locator(".message[aria-label*='from Node 2 to Node 1' i]").count(), 1);
+});
+
+test("in a presentation, a button keeps the focus after assistive technology has pressed it, but not after a click", async (t) => {
+  const page = await visit(t, "?projector");
+  const step = button(page, "Step");
+  const hasFocus = () => pass(page, 100).then(() => step.evaluate((element) => element === document.activeElement));
+  await pressByAssistiveTechnology(step);
+  assert.equal(await hasFocus(), true);
+  await step.click();
+  assert.equal(await hasFocus(), false);
+});
+
+test("two quick presses of Play, Continue or Skip both count", async (t) => {
+  const sandbox = await visit(t);
+  await pressTwice(sandbox, button(sandbox, "Play"));
+  assert.ok(await button(sandbox, "Play").isVisible());
+
+  for (const [url, name] of [["?lesson=who-leads", "Continue"], ["?practice=vote&seed=1", "Skip"]]) {
+    const texts = [];
+    for (const isQuick of [true, false]) {
+      const page = await visit(t, url);
+      if (isQuick) await pressTwice(page, button(page, name));
+      else for (const _ of [1, 2]) await button(page, name).click().then(() => pass(page, 120));
+      texts.push(await page.locator(".lesson, .practice").first().textContent());
+      await page.close();
+    }
+    assert.equal(texts[0], texts[1], name);
+  }
+});
+
 test("the second half of a double click hits nothing that has appeared beneath it, but repeats an unchanged button", async (t) => {
   const page = await visit(t, "", DEVICES.laptop);
   const click = await clickerOf(page);
-  const doubleClick = async (target) => {
-    const point = await centreOf(target);
-    for (const clickCount of [1, 2]) {
-      await page.mouse.move(...point);
-      await page.mouse.down({ clickCount });
-      await page.mouse.up({ clickCount });
-      await pass(page, 120);
-    }
-    await pass(page, 600);
-  };
+  const doubleClick = (target, gapMs) => pressTwice(page, target, gapMs).then(() => pass(page, 600));
   await click("Force timeout", 1, "Deliver all", "Write", [1, 3]);
   await doubleClick(action(page, "Block link"));
   assert.equal(await page.locator(".link-wall").count(), 1);
   await doubleClick(button(page, "Heal"));
   assert.ok(await button(page, "Partition").isVisible() && !await button(page, "Split").isVisible());
   await click("Crash");
-  await doubleClick(node(page, 5));
+  await doubleClick(node(page, 5), 650);
   assert.equal(await inspector(page).count(), 0);
   await doubleClick(button(page, "Write"));
   assert.match(await headline(page), /x = 3/);

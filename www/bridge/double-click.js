@@ -1,10 +1,8 @@
-// A click can close a card, replace a toolbar or turn a lesson's page. This module drops the second half of a double click
-// if another control has meanwhile appeared beneath the pointer. Repeated clicks on an unchanged control all count.
+// A click can close a card, replace a toolbar or turn a lesson's page. The second half of a double click therefore counts
+// only if it hits the same control as the first.
 
 import { describeControls } from "./lesson-input.js";
 
-/** The usual limit of operating systems for a double click. */
-const DOUBLE_CLICK_MS = 500;
 /** Not every touch browser counts taps, so two taps this close in time count as a double tap. */
 const DOUBLE_TAP_MS = 300;
 /** The two halves of a double click or tap are closer than this. */
@@ -12,12 +10,25 @@ const SAME_SPOT_PX = 24;
 
 const CONTROL = "a, button, input, select, textarea, label, summary, [role=button], [role=slider]";
 /** These stay the same control when their text changes. */
-const RELABELLED = ".undo, [role=slider]";
+const RELABELLED = ".undo, .play, .play-pause, [role=slider]";
 
-/** @typedef {{ control: Element | null, label: string }} Aim */
+/** @typedef {{ control: Element | null, meaning: string }} Aim */
 
 /**
- * What a click would act on. Yew reuses an element for another control, so its label counts too.
+ * Yew reuses an element for another control. This tells them apart by their label and by what they act on: a lesson's
+ * question, a row, or whatever `data-subject` names.
+ * @param {Element | null} control
+ * @param {Element} root
+ */
+function meaningOf(control, root) {
+  if (!control || control.matches(RELABELLED)) return "";
+  const subject = control.closest(".stage, .choices")
+    ? describeControls(root)
+    : control.getAttribute("data-subject") ?? control.closest("tr, li")?.textContent;
+  return `${control.getAttribute("aria-label") ?? control.textContent} ${subject}`;
+}
+
+/**
  * @param {MouseEvent} event
  * @param {Element} root
  * @returns {Aim}
@@ -26,8 +37,7 @@ function aimOf({ target }, root) {
   const element = target instanceof Element ? target.closest(CONTROL) : null;
   // A click on a label is passed on to its field.
   const control = element instanceof HTMLLabelElement ? element.control : element;
-  const text = control?.matches(RELABELLED) ? "" : control?.getAttribute("aria-label") ?? control?.textContent;
-  return { control, label: `${text} ${describeControls(root)}` };
+  return { control, meaning: meaningOf(control, root) };
 }
 
 /** @param {Element} root The element that Yew renders into. */
@@ -42,23 +52,23 @@ export function guardDoubleClicks(root) {
 
   /** @param {MouseEvent} event */
   const hitsNewControl = (event) => {
-    // Keyboards and assistive technology click with a count of 0.
-    if (!previous || event.detail === 0) return false;
     // Android also counts two taps on neighbouring controls as a double tap.
-    if (Math.hypot(event.x - previous.x, event.y - previous.y) >= SAME_SPOT_PX) return false;
-    const elapsedMs = performance.now() - previous.atMs;
-    const isDoubleTap = isTap && previous.isTap && elapsedMs < DOUBLE_TAP_MS;
-    if (!isDoubleTap && !(event.detail > 1 && elapsedMs < DOUBLE_CLICK_MS)) return false;
-    const { control, label } = aimOf(event, root);
-    return control !== previous.control || label !== previous.label;
+    if (!previous || Math.hypot(event.x - previous.x, event.y - previous.y) >= SAME_SPOT_PX) return false;
+    // The system counts a mouse's clicks, by the speed that its user has set.
+    const isSecondHalf = event.detail === 2 || (isTap && previous.isTap && performance.now() - previous.atMs < DOUBLE_TAP_MS);
+    if (!isSecondHalf) return false;
+    const { control, meaning } = aimOf(event, root);
+    return control !== previous.control || meaning !== previous.meaning;
   };
 
   /** @param {MouseEvent} event */
   const guard = (event) => {
+    // The keyboard and scripts click with a count of 0.
+    if (event.detail === 0) return;
     if (hitsNewControl(event)) {
       event.preventDefault();
       event.stopImmediatePropagation();
-    } else if (event.type === "click" && event.detail > 0) {
+    } else if (event.type === "click") {
       previous = { ...aimOf(event, root), atMs: performance.now(), x: event.x, y: event.y, isTap };
     }
   };

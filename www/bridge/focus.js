@@ -1,6 +1,8 @@
 // Passes the focus on when its element is removed, hidden or disabled. Otherwise it would fall to the body, and users of a
 // keyboard or a screen reader would lose their place. Deliberate moves are in `src/app/shell/ui/root/focus.rs`.
 
+import { isFromPointer } from "./pointer.js";
+
 const FOCUSABLE = ":is(a[href], button, input, select, textarea, summary, [tabindex]):not(:disabled)";
 const CONTROL = "a, button, input, select, summary, [role=button]";
 /**
@@ -90,6 +92,10 @@ export function watchPage(root, onChange) {
   for (const type of ["focusout", "resize"]) addEventListener(type, onChange);
   addEventListener("keydown", () => { usesKeyboard = true; }, true);
   addEventListener("pointerdown", () => { usesKeyboard = false; }, true);
+  // Assistive technology presses without a key, but its user follows the focus just the same.
+  addEventListener("click", (event) => {
+    if (event.target instanceof Element && event.target.closest("button, [role=button]")) usesKeyboard = !isFromPointer(event);
+  }, true);
   remember();
 }
 
@@ -99,14 +105,14 @@ export function watchPage(root, onChange) {
  * @param {Element} root
  */
 export function leaveKeysToPresentation(root) {
-  addEventListener("click", ({ detail, target }) => {
-    const button = target instanceof Element ? target.closest("button") : null;
-    if (detail === 0 || !button || document.documentElement.dataset.view !== "projector") return;
+  addEventListener("click", (event) => {
+    const button = event.target instanceof Element ? event.target.closest("button") : null;
+    if (!isFromPointer(event) || !button || document.documentElement.dataset.view !== "projector") return;
     // The page handles the click first.
     setTimeout(() => {
       if (document.activeElement !== button || button.matches("[aria-expanded=true], :is(dialog, .drawer, .inspector) *")) return;
       button.blur();
       focusFirst([...root.querySelectorAll(".narration h1")]);
     });
-  });
+  }, true);
 }

@@ -1,5 +1,7 @@
 // A lesson replaces its controls at every step. This module drops a repeated key that was meant for the previous controls.
 
+import { isFromPointer } from "./pointer.js";
+
 const SETTLE_MS = 300;
 
 /**
@@ -10,7 +12,7 @@ export function describeControls(root) {
   const lesson = root.querySelector(".lesson");
   if (!lesson) return "";
   const chapter = lesson.querySelector("progress")?.value;
-  return [chapter, ...[...lesson.querySelectorAll(".do > :not(.play-pause)")].map(({ className }) => className)].join();
+  return [chapter, ...[...lesson.querySelectorAll(".do > :not(.play-pause, .back)")].map(({ className }) => className)].join();
 }
 
 /** @param {Event} event */
@@ -33,8 +35,7 @@ export function guardLessonInput(root) {
   }).observe(root, { subtree: true, childList: true, attributeFilter: ["class", "value"] });
 
   addEventListener("click", (event) => {
-    // Keyboards and assistive technology click with a count of 0.
-    if (event.detail > 0) lastKeyTarget = null;
+    if (isFromPointer(event)) lastKeyTarget = null;
   }, true);
 
   addEventListener("keydown", (event) => {

@@ -53,7 +53,7 @@ pub fn panel(&PanelContext { run, session, on_effect, .. }: &PanelContext<'_>) -
                 <Button onclick={onclick(restart_effect)}>{ label!("election-restart") }</Button>
                 <Button href={address::url(&sandbox_route)}>{ label!("election-sandbox") }</Button>
                 if let Some((text, effect)) = watch_button {
-                    <Button onclick={onclick(Some(effect))}>{ text }</Button>
+                    <Button class="play-pause" onclick={onclick(Some(effect))}>{ text }</Button>
                 }
             </p>
         </>

@@ -99,13 +99,17 @@ pub fn answer_form(attempt: &Attempt, send: &Callback<AnswerMsg>) -> Html {
             }
             { for current_input.map(|(field, input)| field_control(attempt, *field, input, send)) }
             <p class="do">
-                <Button kind={ButtonKind::Primary} onclick={single_click_handler(AnswerMsg::Submit, send)}>
+                <Button
+                    kind={ButtonKind::Primary}
+                    attribute={("data-subject", format!("{}.{}", attempt.decision_index, draft.field_index))}
+                    onclick={click_handler(AnswerMsg::Submit, send)}
+                >
                     { submit_label }
                 </Button>
                 if draft.field_index > 0 {
-                    <Button onclick={single_click_handler(AnswerMsg::Back, send)}>{ label!("navigation-back") }</Button>
+                    <Button onclick={click_handler(AnswerMsg::Back, send)}>{ label!("navigation-back") }</Button>
                 } else if attempt.problem.kind != Kind::Node {
-                    <Button onclick={single_click_handler(AnswerMsg::Next, send)}>{ label!("practice-skip") }</Button>
+                    <Button onclick={click_handler(AnswerMsg::Next, send)}>{ label!("practice-skip") }</Button>
                 }
             </p>
             <details>
@@ -116,12 +120,3 @@ pub fn answer_form(attempt: &Attempt, send: &Callback<AnswerMsg>) -> Html {
     }
 }
 
-/// Ignores the second half of a double click, which would land on the button that has taken the place of the first.
-pub fn single_click_handler(msg: AnswerMsg, send: &Callback<AnswerMsg>) -> Callback<MouseEvent> {
-    let send = send.clone();
-    Callback::from(move |event: MouseEvent| {
-        if event.detail() < 2 {
-            send.emit(msg);
-        }
-    })
-}

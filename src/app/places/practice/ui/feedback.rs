@@ -1,6 +1,6 @@
 //! Renders what follows an answer in *Practice*: the solution, the rule that explains it, and the student's scores.
 
-use super::controls::single_click_handler;
+use crate::app::common::ui::controls::click_handler;
 use crate::app::common::ui::browser::Browser;
 use crate::app::common::ui::button::{Button, ButtonKind};
 use crate::app::common::ui::{address, browser};
@@ -111,7 +111,7 @@ fn study_link(rule: &ProtocolRule) -> Html {
 
 /// The button that leaves a problem.
 pub fn next_button(text: String, send: &Callback<AnswerMsg>) -> Html {
-    html! { <Button kind={ButtonKind::Primary} onclick={single_click_handler(AnswerMsg::Next, send)}>{ text }</Button> }
+    html! { <Button kind={ButtonKind::Primary} onclick={click_handler(AnswerMsg::Next, send)}>{ text }</Button> }
 }
 
 /// Says whether the answer was correct, and why. `next_control` leaves the problem.
@@ -133,7 +133,7 @@ pub fn feedback(attempt: &Attempt, next_control: Html, send: &Callback<AnswerMsg
                 class="do"
             >
                 if is_play_a_node && attempt.replay.is_none() {
-                    <Button kind={ButtonKind::Primary} onclick={single_click_handler(AnswerMsg::Continue, send)}>
+                    <Button kind={ButtonKind::Primary} onclick={click_handler(AnswerMsg::Continue, send)}>
                         { label!("practice-continue") }
                     </Button>
                 } else {

@@ -1,7 +1,7 @@
 //! Renders the practice problem *Play a node* as a step of the [learning path](crate::lesson::path). Unlike other
 //! problems, it has a step number and an introduction, and leads on to the next lesson.
 
-use super::controls::single_click_handler;
+use crate::app::common::ui::controls::click_handler;
 use super::exercise::{exercise, exercise_layout};
 use crate::app::common::model::next_step::NextStep;
 use crate::app::common::ui::address;
@@ -23,7 +23,7 @@ fn introduction(attempt: &Attempt, caption: String, footer: Html, send: &Callbac
         </div>
     };
     let start_button = html! {
-        <Button kind={ButtonKind::Primary} onclick={single_click_handler(AnswerMsg::Start, send)}>
+        <Button kind={ButtonKind::Primary} onclick={click_handler(AnswerMsg::Start, send)}>
             { label!("practice-start") }
         </Button>
     };
@@ -57,7 +57,7 @@ pub(super) fn path_step(attempt: &Attempt, scores: Html, send: &Callback<AnswerM
     let next_buttons = html! {
         <>
             <Button kind={ButtonKind::Primary} href={next_step_href}>{ label!("lessons-next-lesson") }</Button>
-            <Button onclick={single_click_handler(AnswerMsg::Next, send)}>{ label!("practice-another-run") }</Button>
+            <Button onclick={click_handler(AnswerMsg::Next, send)}>{ label!("practice-another-run") }</Button>
         </>
     };
     exercise(attempt, caption, next_buttons, footer, send)

@@ -107,7 +107,7 @@ pub fn Welcome(WelcomeProps { has_reduced_motion, on_sandbox, on_election }: &We
                     <b>{ invitation }</b>
                 </p>
                 if !has_reduced_motion {
-                    <Button size={ButtonSize::Small} onclick={toggle_pause}>
+                    <Button size={ButtonSize::Small} class="play-pause" onclick={toggle_pause}>
                         { label!(if *is_paused { "welcome-play" } else { "welcome-pause" }) }
                     </Button>
                 } else if !demo.is_settled() {

@@ -141,7 +141,7 @@ fn watching_card(run: RunContext<'_>, session: &Session, question: &Chapter) -> 
     let play_text = if run.playback.is_active() { label!("page-pause") } else { label!("page-continue") };
     let buttons = vec![
         Button::new(ButtonStyle::Secondary, label!("page-back-to-the-question"), Effect::BackToQuestion),
-        Button::new(ButtonStyle::Secondary, play_text, Effect::Playback(PlaybackMsg::PlayPause)),
+        Button::new(ButtonStyle::Playback, play_text, Effect::Playback(PlaybackMsg::PlayPause)),
     ];
     Card { choices: Vec::new(), buttons, ..link_question_card(run, session, question) }
 }

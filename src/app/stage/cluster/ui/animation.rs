@@ -172,6 +172,16 @@ impl Motion {
         hits
     }
 
+    /// The message whose line is inside an element.
+    pub fn message_in(&self, element: &web_sys::Element) -> Option<FlightName> {
+        let state = self.state.borrow();
+        let is_inside = |arrow: &&Rc<Arrow>| {
+            let trail = state.arrow_animations.get(&arrow.key()).and_then(|animation| animation.refs.trail.get());
+            element.contains(trail.as_ref())
+        };
+        state.arrows.arrows.iter().find(is_inside)?.flight.name
+    }
+
     /// With reduced motion, timers and arrows advance in coarse steps during playback, and are exact otherwise.
     pub fn set_playing(&self, is_playing: bool) {
         self.state.borrow_mut().is_playing = is_playing;

@@ -1,7 +1,8 @@
 //! Selects the message under the pointer, and delivers it when it is dragged to its receiver.
 //!
 //! Arrows overlap, so they are found by their distance instead of by the browser's hit test. Selecting the same place
-//! again selects the next arrow there.
+//! again selects the next arrow there. The keyboard and assistive technology click an arrow's element without pointing
+//! at it, so if no arrow is near, the click's target counts.
 
 use super::animation::Motion;
 use super::svg::{ClusterInput, px};
@@ -96,6 +97,11 @@ impl DragProps {
         is_for_arrow.then(|| nearby_messages.into_iter().map(|(_, message)| message).collect())
     }
 
+    /// The message of this cluster view whose arrow is the target of a click.
+    fn clicked_message(&self, click: &Event) -> Option<FlightName> {
+        self.motion.message_in(&ancestor(click, ".message")?)
+    }
+
     /// Starts a gesture, if the primary button was pressed in this cluster view and is not meant for a node.
     fn begin_gesture(&self, event: &Event, on_click: Callback<Event>) -> Option<Gesture> {
         let pointer =
@@ -174,6 +180,14 @@ impl Component for MessageDrag {
 
     fn update(&mut self, ctx: &Context<Self>, event: Event) -> bool {
         let props = ctx.props();
+        let has_aimed = |gesture: &Gesture| !gesture.messages.is_empty() || gesture.dragged_to.is_some();
+        if event.type_() == "click"
+            && !self.gesture.as_ref().is_some_and(has_aimed)
+            && let Some(message) = props.clicked_message(&event)
+        {
+            props.on_press.emit(ClusterInput::Select(Selected::Message(message)));
+            return self.gesture.take().is_some();
+        }
         match (event.type_().as_str(), &mut self.gesture) {
             ("pointerdown", _) => self.gesture = props.begin_gesture(&event, ctx.link().callback(|click| click)),
             ("pointermove", None | Some(Gesture { is_pointer_down: false, .. })) => {

@@ -4,7 +4,6 @@
 use super::animation::FlightRefs;
 use super::marks::draw_symbol;
 use crate::app::common::ui::controls::nothing;
-use crate::app::stage::cluster::model::actions::Selected;
 use crate::app::stage::cluster::ui::svg::{ClusterInput, rounded_rect, text_line};
 use crate::app::stage::cluster::ui::term_colours::term_class;
 use crate::app::stage::cluster::view::arrows::arrow::{Label, Mark};
@@ -57,30 +56,18 @@ impl MessageProps {
             (flight.is_altered || flight.held.is_some()).then_some("yours")
         )
     }
-
-    /// Selects the message on a click from the keyboard or assistive technology, whose `detail` is 0.
-    /// [`drag`](super::drag) handles the pointer.
-    fn onclick(&self) -> Option<Callback<MouseEvent>> {
-        let (flight_name, on_press) = (self.arrow.flight.name.filter(|_| !self.is_arriving)?, self.on_press.clone());
-        Some(Callback::from(move |event: MouseEvent| {
-            if event.detail() == 0 {
-                on_press.emit(ClusterInput::Select(Selected::Message(flight_name)));
-            }
-        }))
-    }
 }
 
 /// The line of an arrow: a wide target for the pointer, the whole route, and the part travelled so far (`trail`).
 #[component]
 pub fn MessageArrow(props: &MessageProps) -> Html {
     let (Arrow { flight, route, .. }, refs) = (&*props.arrow, &props.refs);
-    let onclick = props.onclick();
-    let role = match &onclick {
-        Some(_) => Some("button"),
-        None => (!flight.label.is_empty() && !props.is_arriving).then_some("img"),
-    };
+    // `drag` handles the press.
+    let is_button = flight.name.is_some() && !props.is_arriving;
+    let is_image = !flight.label.is_empty() && !props.is_arriving;
+    let role = if is_button { Some("button") } else { is_image.then_some("img") };
     // Heartbeats would be too many tab stops. The list of next events reaches them.
-    let tabindex = onclick.as_ref().map(|_| if flight.is_routine { "-1" } else { "0" });
+    let tabindex = is_button.then_some(if flight.is_routine { "-1" } else { "0" });
     let hover = |message| props.on_press.reform(move |_| ClusterInput::Hover(message));
     html! {
         <g
@@ -89,7 +76,6 @@ pub fn MessageArrow(props: &MessageProps) -> Html {
             {tabindex}
             aria-label={role.map(|_| flight.label.clone())}
             data-link={props.link()}
-            {onclick}
             onfocus={hover(flight.name)}
             onblur={hover(None)}
         >

@@ -115,7 +115,8 @@ details-apply-one-way = Apply one way
 details-apply-both-ways = Apply both ways
 details-apply-to-all-links = Apply to all links
 details-set = Set
-field-too-large = The limit is { $max } { $unit }.
+field-range = Enter a number from { $min } to { $max }.
+field-range-with-unit = Enter a number from { $min } to { $max } { $unit }.
 
 panel-protocol = Protocol
 panel-network = Network

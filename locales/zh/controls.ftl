@@ -112,7 +112,8 @@ details-apply-one-way = 单向应用
 details-apply-both-ways = 双向应用
 details-apply-to-all-links = 应用到所有链路
 details-set = 设置
-field-too-large = 上限为 { $max } { $unit }。
+field-range = 请输入 { $min } 到 { $max } 之间的数。
+field-range-with-unit = 请输入 { $min } 到 { $max } { $unit } 之间的数。
 
 panel-protocol = 协议
 panel-network = 网络

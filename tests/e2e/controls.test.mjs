@@ -319,7 +319,7 @@ test("settings: a bad field says what is wrong and keeps what was typed; the rul
   const form = page.getByRole("form", { name: "All settings" });
   await form.getByLabel("Max election timeout").fill("100");
   await button(form, "Start").click();
-  await form.getByRole("alert").getByText(/is not between/).waitFor();
+  await form.getByRole("alert").getByText(/^Enter a number from \d+ to 3600000 ms/).waitFor();
   assert.equal(await form.getByLabel("Max election timeout").inputValue(), "100");
   await form.getByLabel("Max election timeout").fill("2500");
   for (const name of ["PreVote", "CheckQuorum", "No-op entry"]) await form.getByLabel(new RegExp(`^${name}`)).check();

@@ -45,7 +45,7 @@ test("a duration above one hour names its field and changes nothing, and axe fin
   const before = await moment(page);
   await page.getByLabel("Apply time per entry").fill("3600001");
   await button(page, "Set durations").click();
-  assert.equal(await page.locator(".drawer").getByRole("alert").textContent(), "Apply time per entry: The limit is 3600000 ms.");
+  assert.equal(await page.locator(".drawer").getByRole("alert").textContent(), "Apply time per entry: Enter a number from 0 to 3600000 ms.");
   assert.equal(await moment(page), before);
   assert.deepEqual(await axeViolations(page, { within: ".drawer" }), []);
 });

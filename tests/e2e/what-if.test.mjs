@@ -85,7 +85,7 @@ test("an experiment opens its trials, exports its results and reopens from its l
 
 test("a running experiment can be stopped, and an oversized one is refused, also in a link", async (t) => {
   const page = await visit(t, `?experiment=${encodeURIComponent(JSON.stringify({ trials: 1e6 }))}`);
-  await page.getByRole("alert").filter({ hasText: "trials: 1000000 is not between 1 and 10000" }).waitFor();
+  await page.getByRole("alert").filter({ hasText: "trials: Enter a number from 1 to 10000." }).waitFor();
   await page.getByRole("textbox", { name: "Latency (ms)" }).fill("fast");
   await button(page, "Run the experiment").click();
   await page.getByRole("alert").filter({ hasText: "Setting 1, Latency (ms)" }).waitFor();

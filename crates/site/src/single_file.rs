@@ -16,8 +16,7 @@ pub const SINGLE_FILE: &str = "raftwerk.html";
 
 /// Files that have a use only on a server. The lessons' articles in `read/` are left out too; in the single file, a
 /// link to one opens the interactive lesson instead.
-const SERVER_ONLY: [&str; 6] =
-    [SINGLE_FILE, "embed.html", "offline.js", "manifest.json", "picture.png", "sitemap.xml"];
+const SERVER_ONLY: [&str; 6] = [SINGLE_FILE, "embed.html", "offline.js", "manifest.json", "picture.png", "sitemap.xml"];
 
 /// In base 85, this many bytes take 960 characters. The file may be sent by mail, which allows 998 in a line.
 const BYTES_PER_LINE: usize = 768;

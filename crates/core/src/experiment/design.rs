@@ -210,7 +210,7 @@ pub(super) fn check_range(path: &str, value: u32, min: u32, max: u32) -> Result<
     if (min..=max).contains(&value) {
         return Ok(());
     }
-    Err(InputError::new(Code::Range, path, format!("{value} is not between {min} and {max}")))
+    Err(InputError::out_of_range(path, value.into(), min.into()..=max.into()))
 }
 
 /// Scales a value in proportion to a reference value. The result is at least 1.

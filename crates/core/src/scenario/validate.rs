@@ -11,6 +11,7 @@ use crate::raft::{
     BATCH_ENTRIES, ProtocolSettings, REPLICAS_MAX, ReplicaId, ReplicaSet, StateEdit, TASKS_AT_ONCE_MAX, Voters,
 };
 use crate::sim::{CLIENTS_MAX, Command, Durations, EventName, LinkConditions, PPM, client_number};
+use std::ops::RangeInclusive;
 
 /// The maximum timeout: one hour, which is longer than anyone watches a run.
 const TIMEOUT_MS_MAX: u32 = 3_600_000;
@@ -77,12 +78,24 @@ pub struct InputError {
     pub path: String,
     /// The message, written for the user who has to correct the input.
     pub message: String,
+    /// For a number that is too small or too large, the values that the field accepts, in the unit of its path.
+    pub allowed: Option<RangeInclusive<u64>>,
 }
 
 impl InputError {
     /// Creates an error for the field at `path`.
     pub fn new(code: Code, path: impl Into<String>, message: impl Into<String>) -> Self {
-        Self { code, path: path.into(), message: message.into() }
+        Self { code, path: path.into(), message: message.into(), allowed: None }
+    }
+
+    /// Creates the error for a number outside the `allowed` values.
+    pub fn out_of_range(path: impl Into<String>, value: u64, allowed: RangeInclusive<u64>) -> Self {
+        let message = format!("{value} is not between {} and {}", allowed.start(), allowed.end());
+        Self::new(Code::Range, path, message).allowing(allowed)
+    }
+
+    fn allowing(self, allowed: RangeInclusive<u64>) -> Self {
+        Self { allowed: Some(allowed), ..self }
     }
 }
 
@@ -91,32 +104,25 @@ fn contradiction(path: impl Into<String>, message: impl Into<String>) -> Result<
 }
 
 fn check_range(path: &str, value: u64, low: u64, high: u64) -> Result<(), InputError> {
-    if (low..=high).contains(&value) {
-        Ok(())
-    } else {
-        Err(InputError::new(Code::Range, path, format!("{value} is not between {low} and {high}")))
-    }
+    if (low..=high).contains(&value) { Ok(()) } else { Err(InputError::out_of_range(path, value, low..=high)) }
 }
 
 fn check_link_conditions(path: &str, conditions: &LinkConditions) -> Result<(), InputError> {
-    if conditions.latency_max_us < LOWEST_LATENCY_MAX_US {
-        return contradiction(
-            format!("{path}.latency_max_us"),
-            format!(
-                "the maximum latency must be at least {LOWEST_LATENCY_MAX_US} µs, or leader discovery could loop \
-                 without time advancing"
-            ),
+    let (min_us, max_us) = (conditions.latency_min_us, conditions.latency_max_us);
+    let wrong_latency = |field: &str, message: String, allowed| {
+        Err(InputError::new(Code::Contradiction, format!("{path}.{field}"), message).allowing(allowed))
+    };
+    let (lowest_us, highest_us) = (LOWEST_LATENCY_MAX_US.into(), LATENCY_US_MAX.into());
+    if max_us < LOWEST_LATENCY_MAX_US {
+        let message = format!(
+            "the maximum latency must be at least {lowest_us} µs, or leader discovery could loop without time advancing"
         );
+        return wrong_latency("latency_max_us", message, lowest_us..=highest_us);
     }
-    check_range(&format!("{path}.latency_max_us"), conditions.latency_max_us.into(), 0, LATENCY_US_MAX.into())?;
-    if conditions.latency_min_us > conditions.latency_max_us {
-        return contradiction(
-            format!("{path}.latency_min_us"),
-            format!(
-                "the minimum latency ({} µs) is above the maximum ({} µs)",
-                conditions.latency_min_us, conditions.latency_max_us
-            ),
-        );
+    check_range(&format!("{path}.latency_max_us"), max_us.into(), lowest_us, highest_us)?;
+    if min_us > max_us {
+        let message = format!("the minimum latency ({min_us} µs) is above the maximum ({max_us} µs)");
+        return wrong_latency("latency_min_us", message, 0..=max_us.into());
     }
     for (name, value) in [
         ("loss_ppm", conditions.loss_ppm),

@@ -2,23 +2,14 @@
 
 use super::button::Button;
 use super::form::use_form;
-use crate::app::common::model::fields::{format_number, read};
+use crate::app::common::model::fields::{format_number, read, refusal_in_unit};
 use crate::label;
-use crate::report::wording::language;
+use crate::scenario::InputError;
 use yew::prelude::*;
 
 /// The current text of the input element that fired an event.
 pub fn input_value(event: &InputEvent) -> String {
     event.target_unchecked_into::<web_sys::HtmlInputElement>().value()
-}
-
-/// Parses and validates a numeric field. The error is a message for the user.
-pub fn parse_field(label: &str, text: &str, scale: u32, unit: &str, max: Option<u32>) -> Result<u32, String> {
-    let number = read(label, text, scale).map_err(|error| language().invalid_input(&error))?;
-    match max.filter(|&max| number > max) {
-        Some(max) => Err(label!("field-too-large", max = format_number(max, scale), unit = unit.to_owned())),
-        None => Ok(number),
-    }
 }
 
 #[derive(Clone, PartialEq, Properties)]
@@ -29,28 +20,28 @@ pub struct NumberProps {
     pub initial: u32,
     /// The number of stored units in one displayed unit.
     pub scale: u32,
-    #[prop_or_default]
-    pub max: Option<u32>,
+    /// Validates a value in the stored unit.
+    pub check: Callback<u32, Result<(), InputError>>,
     pub on_set: Callback<u32>,
 }
 
 /// The field keeps its text until it is submitted. Invalid input shows an error beside it, and is not applied.
 #[component]
 pub fn Number(props: &NumberProps) -> Html {
-    let NumberProps { label, unit, initial, scale, max, on_set } = props;
+    let NumberProps { label, unit, initial, scale, check, on_set } = props;
     let (text, on_text) = use_form().resetting_field(label, format_number(*initial, *scale));
     let error = use_state_eq(|| None::<String>);
     let on_submit = {
         let (text, error, on_set, label, scale) = (text.clone(), error.clone(), on_set.clone(), label.clone(), *scale);
-        let (unit, max) = (*unit, *max);
+        let (unit, check) = (*unit, check.clone());
         Callback::from(move |event: SubmitEvent| {
             event.prevent_default();
-            match parse_field(&label, &text, scale, unit, max) {
+            match read(&label, &text, scale).and_then(|number| check.emit(number).map(|()| number)) {
                 Ok(number) => {
                     error.set(None);
                     on_set.emit(number);
                 }
-                Err(problem) => error.set(Some(problem)),
+                Err(problem) => error.set(Some(refusal_in_unit(&problem, unit, scale))),
             }
         })
     };

@@ -1,6 +1,7 @@
 //! The *Disks* panel. For one node or for all, the user sets how long syncs, applies and snapshots take, stalls the
 //! disk, or causes data loss by a power failure, an old backup or a damaged entry.
 
+use crate::app::common::model::fields::check_command;
 use crate::app::common::ui::button::Button;
 use crate::app::common::ui::controls::{nothing, segmented_control};
 use crate::app::common::ui::form::use_form;
@@ -16,14 +17,14 @@ use crate::lesson::challenge::Tool;
 use crate::raft::ReplicaId;
 use crate::report::wording::{self, language};
 use crate::session::Session;
-use crate::sim::{Durations, SyncMode};
+use crate::sim::{Command, Durations, SyncMode};
 use crate::text::capital;
 use std::rc::Rc;
 use yew::prelude::*;
 
 const SECOND_US: u32 = 1_000_000;
-/// The longest duration that a run accepts.
-const HOUR_US: u32 = 3_600 * SECOND_US;
+/// Stands for any node when a duration is checked.
+const ANY_NODE: ReplicaId = ReplicaId(0);
 
 #[derive(PartialEq, Properties)]
 struct DurationsProps {
@@ -36,23 +37,32 @@ fn DurationsForm(DurationsProps { durations, send }: &DurationsProps) -> Html {
     // The field is named after the disk's current mode, so that it is reset when that mode changes.
     let (is_blocking, on_mode) =
         use_form().field(&format!("{:?}", durations.sync_mode), durations.sync_mode == SyncMode::Blocking);
-    let field = |label_id, initial_us| Field { label: label!(label_id), unit: "ms", initial: initial_us, scale: 1_000 };
+    let field = |name, label_id, initial_us| Field {
+        name,
+        label: label!(label_id),
+        unit: "ms",
+        initial: initial_us,
+        scale: 1_000,
+    };
     let fields: Rc<[Field]> = Rc::new([
-        field("disks-sync-time", durations.sync_us),
-        field("disks-apply-time", durations.apply_us),
-        field("disks-snapshot-time", durations.snapshot_us),
+        field("sync_us", "disks-sync-time", durations.sync_us),
+        field("apply_us", "disks-apply-time", durations.apply_us),
+        field("snapshot_us", "disks-snapshot-time", durations.snapshot_us),
     ]);
     let sync_mode = if is_blocking { SyncMode::Blocking } else { SyncMode::Background };
-    let on_set = send.reform(move |(_, durations_us): (usize, Rc<[u32]>)| {
-        DiskOperation::SetDurations(Durations::new(durations_us[0], durations_us[1], durations_us[2], sync_mode))
-    });
+    let to_durations = move |values_us: &[u32]| Durations::new(values_us[0], values_us[1], values_us[2], sync_mode);
+    let check = move |values_us: Rc<[u32]>| {
+        check_command(&Command::SetDurations { replica: ANY_NODE, durations: to_durations(&values_us) })
+    };
+    let on_set =
+        send.reform(move |(_, values_us): (usize, Rc<[u32]>)| DiskOperation::SetDurations(to_durations(&values_us)));
     let modes = [("disks-blocking", SyncMode::Blocking), ("disks-background", SyncMode::Background)];
     let options = modes.map(|(label_id, mode)| (label!(label_id), mode == sync_mode, mode));
     let on_select = on_mode.reform(|mode| mode == SyncMode::Blocking);
     html! {
         <>
             { segmented_control(label!("disks-sync-mode"), options, &on_select) }
-            <NumberForm {fields} max={HOUR_US} buttons={Rc::from([label!("disks-set-durations")])} {on_set} />
+            <NumberForm {fields} {check} buttons={Rc::from([label!("disks-set-durations")])} {on_set} />
         </>
     }
 }
@@ -151,7 +161,7 @@ pub fn panel(
                             unit="s"
                             initial={5 * SECOND_US}
                             scale={SECOND_US}
-                            max={HOUR_US}
+                            check={|duration_us| check_command(&Command::StallDisk { replica: ANY_NODE, duration_us })}
                             on_set={send.reform(DiskOperation::Stall)}
                         />
                         if node_states.iter().any(|node_state| node_state.stalled_until_us.is_some()) {
@@ -172,7 +182,7 @@ pub fn panel(
                             unit="s"
                             initial={disk_settings.sync_interval_us}
                             scale={SECOND_US}
-                            max={HOUR_US}
+                            check={|interval_us| check_command(&Command::SetSyncInterval { replica: ANY_NODE, interval_us })}
                             on_set={send.reform(DiskOperation::SetSyncInterval)}
                         />
                     }

@@ -2,6 +2,7 @@
 //! link or client, followed by its fields and tables.
 
 use super::link_conditions::link_conditions_form;
+use crate::app::common::model::fields::check_command;
 use crate::app::common::ui::button::{Button, ButtonKind};
 use crate::app::common::ui::number_field::Number;
 use crate::app::panels::inspector::model::details::{self, ButtonAction, Details, Purpose, Table};
@@ -27,7 +28,8 @@ pub fn command_field(purpose: Purpose, on_effect: &Callback<Effect>) -> Html {
     // `scale` converts the displayed unit to the command's, such as 1,000 for milliseconds to microseconds.
     let ((label, unit), (initial_value, scale)) = (label_and_unit(purpose), purpose.first());
     let on_set = on_effect.reform(move |number: u32| Effect::perform([purpose.command(number)]));
-    html! { <Number {label} {unit} initial={initial_value} {scale} {on_set} /> }
+    let check = move |number| check_command(&purpose.command(number));
+    html! { <Number {label} {unit} initial={initial_value} {scale} {check} {on_set} /> }
 }
 
 fn action_button(button: &details::Button, kind: ButtonKind, on_effect: &Callback<Effect>) -> Html {

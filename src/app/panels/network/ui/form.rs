@@ -2,6 +2,7 @@
 //! nodes' election timeouts, asks why there is no leader, and schedules actions.
 
 use super::schedule::schedule_section;
+use crate::app::common::model::fields::check_command;
 use crate::app::common::ui::button::Button;
 use crate::app::common::ui::number_form::{Field, NumberForm};
 use crate::app::panels::inspector::model::details::Purpose;
@@ -25,6 +26,12 @@ const CLIENT_KINDS: [(Writes, &str); 3] = [
     (Writes::AddOnce, "panel-add-counter-client-with-session"),
 ];
 
+/// `values` are in the order of the form's fields.
+fn add_client(values: &[u32], writes: Writes) -> Command {
+    let attempts = u8::try_from(values[2]).unwrap_or(u8::MAX);
+    Command::AddClient { options: ClientOptions { timeout_ms: values[0], backoff_ms: values[1], attempts, writes } }
+}
+
 pub fn panel(&PanelContext { run, session, on_effect, .. }: &PanelContext<'_>) -> Html {
     let no_leader_reason = run.view_state.asks_why.then(|| wording::answer(session, Question::WhyNobodyElected));
     let client_button = |client_number: u8| {
@@ -32,17 +39,15 @@ pub fn panel(&PanelContext { run, session, on_effect, .. }: &PanelContext<'_>) -
         html! { <Button {onclick}>{ wording::node(session, client_id(client_number)) }</Button> }
     };
     let defaults = ClientOptions::default();
+    let field = |name, label_id, unit, initial| Field { name, label: label!(label_id), unit, initial, scale: 1 };
     let client_fields: Rc<[Field]> = Rc::new([
-        Field { label: label!("panel-request-timeout"), unit: "ms", initial: defaults.timeout_ms, scale: 1 },
-        Field { label: label!("panel-retry-backoff"), unit: "ms", initial: defaults.backoff_ms, scale: 1 },
-        Field { label: label!("panel-max-attempts"), unit: "", initial: defaults.attempts.into(), scale: 1 },
+        field("timeout_ms", "panel-request-timeout", "ms", defaults.timeout_ms),
+        field("backoff_ms", "panel-retry-backoff", "ms", defaults.backoff_ms),
+        field("attempts", "panel-max-attempts", "", defaults.attempts.into()),
     ]);
-    let add_client = on_effect.reform(|(button_index, values): (usize, Rc<[u32]>)| {
-        // The values are in the order of `client_fields`.
+    let on_add_client = on_effect.reform(|(button_index, values): (usize, Rc<[u32]>)| {
         let (write_kind, _) = CLIENT_KINDS[button_index];
-        let attempts = u8::try_from(values[2]).unwrap_or(u8::MAX);
-        let options = ClientOptions { timeout_ms: values[0], backoff_ms: values[1], attempts, writes: write_kind };
-        Effect::perform([Command::AddClient { options }])
+        Effect::perform([add_client(&values, write_kind)])
     });
     html! {
         <section aria-label={label!("panel-network-and-clients")}>
@@ -56,7 +61,8 @@ pub fn panel(&PanelContext { run, session, on_effect, .. }: &PanelContext<'_>) -
             <NumberForm
                 fields={client_fields}
                 buttons={Rc::from(CLIENT_KINDS.map(|(_, label_id)| label!(label_id)))}
-                on_set={add_client}
+                check={|values: Rc<[u32]>| check_command(&add_client(&values, Writes::Set))}
+                on_set={on_add_client}
             />
             <h2>{ label!("panel-election-timers") }</h2>
             { command_field(Purpose::StaggerTimeouts, on_effect) }

@@ -7,6 +7,7 @@ use crate::app::stage::run::model::context::RunContext;
 use crate::app::stage::run::model::effect::Effect;
 use crate::label;
 use crate::report::wording::{self, language};
+use crate::scenario::InputError;
 use crate::session::Session;
 use crate::sim::{CommandError, Plan};
 use crate::text::Sentence;
@@ -33,6 +34,13 @@ pub fn schedule_section(run: RunContext<'_>, session: &Session, on_effect: &Call
     };
     // The field displays seconds, initially 10, and reports microseconds.
     let on_time_entered = on_effect.reform(|at_us: u32| Effect::Schedule(Some(at_us.into())));
+    let now_us = session.playhead_us();
+    let check = move |at_us: u32| {
+        if u64::from(at_us) < now_us {
+            return Err(InputError::out_of_range("at", at_us.into(), now_us..=u32::MAX.into()));
+        }
+        Ok(())
+    };
     html! {
         <>
             <h2>{ label!("panel-scheduled") }</h2>
@@ -41,6 +49,7 @@ pub fn schedule_section(run: RunContext<'_>, session: &Session, on_effect: &Call
                 unit="s"
                 initial=10_000_000
                 scale=1_000_000
+                {check}
                 on_set={on_time_entered}
             />
             <p class="note" data-announce="true">

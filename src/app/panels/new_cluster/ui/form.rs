@@ -1,16 +1,17 @@
 //! The *New cluster* panel: protocol, size and network, with all other settings on request.
 
 use super::settings::settings_fields;
+use crate::app::common::model::fields::refusal;
 use crate::app::common::ui::button::{Button, ButtonKind};
 use crate::app::common::ui::controls::segmented_control;
 use crate::app::common::ui::number_field::input_value;
 use crate::app::panels::new_cluster::model::form::{NewCluster, NewClusterMsg};
-use crate::app::panels::new_cluster::model::settings::{Draft, Network, cluster};
+use crate::app::panels::new_cluster::model::settings::{Network, cluster};
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::view_state::Overlay;
 use crate::app::stage::run::ui::close_panel_button;
 use crate::label;
-use crate::raft::{Family, REPLICAS_MAX};
+use crate::raft::Family;
 use crate::report::wording::language;
 use crate::scenario::Run;
 use yew::prelude::*;
@@ -62,7 +63,8 @@ pub fn heading(is_custom: bool, on_effect: &Callback<Effect>) -> Html {
 }
 
 /// The basic settings: the protocol, the number of nodes and the network.
-fn basic_settings(run: &Run, on_change: &Callback<Run>) -> Html {
+fn basic_settings(form: &NewCluster, run: &Run, send: &Callback<NewClusterMsg>) -> Html {
+    let on_change = send.reform(|run| NewClusterMsg::Choose(Some(Box::new(run))));
     let family = run.protocol.family();
     let network = Network::ALL.into_iter().find(|network| network.links() == run.links);
     let on_family = {
@@ -73,24 +75,13 @@ fn basic_settings(run: &Run, on_change: &Callback<Run>) -> Html {
             run
         })
     };
-    let on_node_count = {
-        let run = run.clone();
-        on_change.reform(move |replicas| run.clone().resized(replicas))
-    };
+    let on_node_count = send.reform(|count: u8| NewClusterMsg::NodeCount(count.to_string()));
     let on_network = {
         let run = run.clone();
         on_change.reform(move |network: Network| {
             let mut run = run.clone();
             run.links = network.links();
             run
-        })
-    };
-    let on_typed_node_count = {
-        let on_node_count = on_node_count.clone();
-        Callback::from(move |event: InputEvent| {
-            if let Ok(node_count @ 1..=REPLICAS_MAX) = input_value(&event).parse::<u8>() {
-                on_node_count.emit(node_count);
-            }
         })
     };
     let protocol_options = Family::ALL.map(|family| (family, language().terminology_of(family).protocol.to_owned()));
@@ -110,9 +101,13 @@ fn basic_settings(run: &Run, on_change: &Callback<Run>) -> Html {
                     type="text"
                     inputmode="numeric"
                     autocomplete="off"
-                    value={run.replicas.to_string()}
-                    oninput={on_typed_node_count}
+                    value={form.node_count_text.clone().unwrap_or_else(|| run.replicas.to_string())}
+                    aria-invalid={form.node_count_error.is_some().to_string()}
+                    oninput={send.reform(|event| NewClusterMsg::NodeCount(input_value(&event)))}
                 />
+                if let Some(error) = &form.node_count_error {
+                    <span class="wrong" role="alert">{ refusal(error) }</span>
+                }
             </label>
             { option_group(label!("panel-network"), &network_options, network, &on_network) }
         </>
@@ -122,7 +117,6 @@ fn basic_settings(run: &Run, on_change: &Callback<Run>) -> Html {
 pub fn panel(form: &NewCluster, on_effect: &Callback<Effect>, send: &Callback<NewClusterMsg>) -> Html {
     let Some(chosen_run) = &form.chosen_run else { return Html::default() };
     let on_settings = send.reform(|draft| NewClusterMsg::Settings(Box::new(draft)));
-    let base_run = chosen_run.clone();
     let onsubmit = send.reform(|event: SubmitEvent| {
         event.prevent_default();
         NewClusterMsg::Start
@@ -139,15 +133,15 @@ pub fn panel(form: &NewCluster, on_effect: &Callback<Effect>, send: &Callback<Ne
                     </p>
                 </form>
             } else {
-                { basic_settings(chosen_run, &send.reform(|run| NewClusterMsg::Choose(Some(Box::new(run))))) }
-                <p class="do">
-                    <Button kind={ButtonKind::Primary} onclick={send.reform(|_| NewClusterMsg::Start)}>
-                        { label!("panel-start") }
-                    </Button>
-                    <Button onclick={on_settings.reform(move |_| Draft::of_run(&base_run))}>
-                        { label!("page-all-settings") }
-                    </Button>
-                </p>
+                <form {onsubmit}>
+                    { basic_settings(form, chosen_run, send) }
+                    <p class="do">
+                        <Button kind={ButtonKind::Primary} submit=true>{ label!("panel-start") }</Button>
+                        <Button onclick={send.reform(|_| NewClusterMsg::OpenSettings)}>
+                            { label!("page-all-settings") }
+                        </Button>
+                    </p>
+                </form>
             }
         </section>
     }

@@ -1,5 +1,6 @@
 //! The form fields for a cluster's settings.
 
+use crate::app::common::model::fields::refusal;
 use crate::app::common::ui::number_field::input_value;
 use crate::app::common::ui::select::Select;
 use crate::app::panels::new_cluster::model::settings::{Draft, Field, Kind, fields};
@@ -107,7 +108,7 @@ pub fn settings_fields(draft: &Draft, shows_node_counts: bool, on_change: &Callb
                     <span class="unit">{ unit_or_hint }</span>
                 }
                 if let Some(error) = error {
-                    <span class="wrong" role="alert">{ language().invalid_input(error) }</span>
+                    <span class="wrong" role="alert">{ refusal(error) }</span>
                 }
             </label>
         }

@@ -187,7 +187,8 @@ impl Report {
             let notice = entry.notice(collection.assignment.task_count());
             if !notice.is_empty() {
                 // Harmless duplicates come last, and a student's other entries are adjacent.
-                let is_harmless = |entry: &Entry| matches!(entry.status, Status::Identical | Status::Superseded | Status::Merged);
+                let is_harmless =
+                    |entry: &Entry| matches!(entry.status, Status::Identical | Status::Superseded | Status::Merged);
                 let row_index = notice_entry_indexes.partition_point(|&other_index| {
                     let other_entry = &collection.entries[other_index];
                     (is_harmless(other_entry), other_entry.student_key()) <= (is_harmless(entry), entry.student_key())

@@ -119,4 +119,3 @@ pub fn answer_form(attempt: &Attempt, send: &Callback<AnswerMsg>) -> Html {
         </div>
     }
 }
-

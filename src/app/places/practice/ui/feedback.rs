@@ -1,8 +1,8 @@
 //! Renders what follows an answer in *Practice*: the solution, the rule that explains it, and the student's scores.
 
-use crate::app::common::ui::controls::click_handler;
 use crate::app::common::ui::browser::Browser;
 use crate::app::common::ui::button::{Button, ButtonKind};
+use crate::app::common::ui::controls::click_handler;
 use crate::app::common::ui::{address, browser};
 use crate::app::places::practice::model::explanation::explanation;
 use crate::app::places::practice::model::fields::{Control, inputs};

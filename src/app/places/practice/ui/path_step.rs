@@ -1,11 +1,11 @@
 //! Renders the practice problem *Play a node* as a step of the [learning path](crate::lesson::path). Unlike other
 //! problems, it has a step number and an introduction, and leads on to the next lesson.
 
-use crate::app::common::ui::controls::click_handler;
 use super::exercise::{exercise, exercise_layout};
 use crate::app::common::model::next_step::NextStep;
 use crate::app::common::ui::address;
 use crate::app::common::ui::button::{Button, ButtonKind};
+use crate::app::common::ui::controls::click_handler;
 use crate::app::places::practice::model::board::Board;
 use crate::app::places::practice::model::{AnswerMsg, Attempt, kind_name};
 use crate::label;

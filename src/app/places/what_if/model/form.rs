@@ -113,7 +113,9 @@ impl SettingRow {
         let mut setting = Setting::default();
         (setting.protocol, setting.pre_vote, setting.change) = (self.protocol, self.pre_vote, self.change.clone());
         let [nodes, election_timeout_ms, latency_ms, loss_percent, quorum, sync_ms] = &self.texts;
-        setting.nodes = parse_numbers(nodes, "nodes", 1)?.map(|[nodes, _]| nodes);
+        // A number that is too large for its type is refused later, with the allowed range.
+        setting.nodes =
+            parse_numbers::<u32>(nodes, "nodes", 1)?.map(|[nodes, _]| u8::try_from(nodes).unwrap_or(u8::MAX));
         setting.election_timeout_ms = parse_numbers(election_timeout_ms, "election_timeout_ms", 2)?;
         setting.latency_ms = parse_numbers(latency_ms, "latency_ms", 2)?;
         setting.loss_percent = parse_numbers(loss_percent, "loss_percent", 1)?.map(|[percent, _]| percent);

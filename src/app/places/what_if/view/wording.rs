@@ -1,5 +1,6 @@
 //! The translated text of experiments: the names of presets, measures and settings, and formatted numbers and errors.
 
+use crate::app::common::model::fields::refusal;
 use crate::experiment::{Measure, Preset, PublishedResult, Setting, Share, SweptParameter};
 use crate::label;
 use crate::report::wording::{self, language};
@@ -113,12 +114,14 @@ pub fn setting(setting: &Setting) -> String {
 /// The text of an error. A path such as `settings[0].latency_ms` is replaced by the number of the setting and the label
 /// of its field.
 pub fn error(error: &InputError) -> String {
+    // The form's own messages are already in the page's language.
+    let reason = if error.allowed.is_some() { refusal(error) } else { error.message.clone() };
     let index_and_path = error.path.strip_prefix("settings[").and_then(|rest| rest.split_once("]."));
     match index_and_path.and_then(|(index, path)| Some((index.parse::<usize>().ok()?, path))) {
         Some((index, path)) => {
-            label!("experiment-error", setting = index + 1, error = format!("{}: {}", field_at(path), error.message))
+            label!("experiment-error", setting = index + 1, error = format!("{}: {reason}", field_at(path)))
         }
-        None => error.to_string(),
+        None => format!("{}: {reason}", field_at(error.path.trim_start_matches("sweep."))),
     }
 }
 

@@ -1,6 +1,7 @@
 //! Leaving a form and returning to it loses nothing.
 
 use super::tab::{BrowserTab, PLACES, Random, run_link};
+use crate::app::common::model::fields::refusal;
 use crate::app::common::model::route::Screen;
 use crate::app::common::view::message_filter::EventFilter;
 use crate::app::panels::new_cluster::model::form::NewClusterMsg;
@@ -268,5 +269,44 @@ fn an_invalid_seed_is_refused_with_a_reason_and_changes_nothing() {
             "{seed}"
         );
         assert_eq!(tab.moment(), moment, "{seed}");
+    }
+}
+
+#[test]
+fn a_wrong_number_of_nodes_starts_no_cluster_until_it_is_corrected() {
+    const RANGE: &str = "Enter a number from 1 to 25.";
+    for (text, reason) in [("26", RANGE), ("0", RANGE), ("300", RANGE), ("abc", "“abc” is not"), ("", "“” is not")]
+    {
+        let mut tab = BrowserTab::sandbox();
+        let moment = tab.moment();
+        tab.send(Effect::Show(Overlay::NewCluster));
+        for press in [NewClusterMsg::Start, NewClusterMsg::OpenSettings] {
+            tab.send(PageMsg::NewCluster(NewClusterMsg::NodeCount(text.into())));
+            tab.send(PageMsg::NewCluster(press));
+            let error = tab.page().panels.new_cluster.node_count_error.as_ref().expect(text);
+            assert!(refusal(error).starts_with(reason), "{text}: {error}");
+            assert_eq!(tab.moment(), moment, "{text}");
+        }
+        tab.send(PageMsg::NewCluster(NewClusterMsg::NodeCount(" ９".into())));
+        tab.send(PageMsg::NewCluster(NewClusterMsg::Start));
+        assert_eq!(tab.page().session().unwrap().base().replicas, 9);
+    }
+}
+
+#[test]
+fn a_wrong_setting_is_refused_in_the_unit_of_its_field() {
+    for (path, text, reason) in [
+        ("links.latency_max_us", "700000", "Enter a number from 0.1 to 600000 ms."),
+        ("links.latency_max_us", "0", "Enter a number from 0.1 to 600000 ms."),
+        ("links.latency_min_us", "500", "Enter a number from 0 to 120 ms."),
+        ("links.loss_ppm", "101", "Enter a number from 0 to 100 %."),
+        ("protocol.classic.heartbeat_ms", "0", "Enter a number from 1 to 3600000 ms."),
+        ("replicas", "300", "Enter a number from 1 to 25."),
+    ] {
+        let run = Run::newcomer();
+        let mut draft = Draft::of_run(&run);
+        draft.texts[fields(draft.family).position(|field| field.path == path).unwrap()] = text.to_owned();
+        let error = draft.apply(&run).unwrap_err();
+        assert_eq!((error.path.as_str(), refusal(&error).as_str()), (path, reason));
     }
 }

@@ -113,7 +113,7 @@ test("a lecturer creates an assignment, three students solve it, and the table i
   // This student has answered three problems, and only those have a solution.
   await button(page, "Answers").nth(1).click();
   await sees(page, "Problem 4, not answered");
-  assert.equal(await page.locator(".assignment-answers h3").count(), 3);
+  assert.equal(await page.locator(".assignment-answers > details").count(), 3);
 
   await lessonList(page);
   await page.getByRole("link", { name: /^Create an assignment/ }).click();

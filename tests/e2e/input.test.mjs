@@ -53,22 +53,25 @@ test("in a presentation, a button keeps the focus after assistive technology has
   assert.equal(await hasFocus(), false);
 });
 
-test("two quick presses of Play, Continue or Skip both count", async (t) => {
+test("two quick presses of Play or Continue both count", async (t) => {
   const sandbox = await visit(t);
   await pressTwice(sandbox, button(sandbox, "Play"));
   assert.ok(await button(sandbox, "Play").isVisible());
 
-  for (const [url, name] of [["?lesson=who-leads", "Continue"], ["?practice=vote&seed=1", "Skip"]]) {
-    const texts = [];
-    for (const isQuick of [true, false]) {
-      const page = await visit(t, url);
-      if (isQuick) await pressTwice(page, button(page, name));
-      else for (const _ of [1, 2]) await button(page, name).click().then(() => pass(page, 120));
-      texts.push(await page.locator(".lesson, .practice").first().textContent());
-      await page.close();
-    }
-    assert.equal(texts[0], texts[1], name);
+  const [quick, slow] = [await visit(t, "?lesson=who-leads"), await visit(t, "?lesson=who-leads")];
+  await pressTwice(quick, button(quick, "Continue"));
+  for (let press = 0; press < 2; press += 1) {
+    await button(slow, "Continue").click();
+    await pass(slow, 120);
   }
+  assert.equal(await quick.locator(".lesson").textContent(), await slow.locator(".lesson").textContent());
+});
+
+test("a double click on Skip does not skip the problem that has just appeared", async (t) => {
+  const [twice, once] = [await visit(t, "?practice=vote&seed=1"), await visit(t, "?practice=vote&seed=1")];
+  await pressTwice(twice, button(twice, "Skip"));
+  await button(once, "Skip").click();
+  assert.equal(await twice.locator(".exercise h1").textContent(), await once.locator(".exercise h1").textContent());
 });
 
 test("the second half of a double click hits nothing that has appeared beneath it, but repeats an unchanged button", async (t) => {

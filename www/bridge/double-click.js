@@ -16,15 +16,13 @@ const RELABELLED = ".undo, .play, .play-pause, [role=slider]";
 
 /**
  * Yew reuses an element for another control. This tells them apart by their label and by what they act on: a lesson's
- * question, a row, or whatever `data-subject` names.
+ * question, or a row.
  * @param {Element | null} control
  * @param {Element} root
  */
 function meaningOf(control, root) {
   if (!control || control.matches(RELABELLED)) return "";
-  const subject = control.closest(".stage, .choices")
-    ? describeControls(root)
-    : control.getAttribute("data-subject") ?? control.closest("tr, li")?.textContent;
+  const subject = control.closest(".stage, .choices") ? describeControls(root) : control.closest("tr, li")?.textContent;
   return `${control.getAttribute("aria-label") ?? control.textContent} ${subject}`;
 }
 

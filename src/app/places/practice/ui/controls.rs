@@ -99,11 +99,7 @@ pub fn answer_form(attempt: &Attempt, send: &Callback<AnswerMsg>) -> Html {
             }
             { for current_input.map(|(field, input)| field_control(attempt, *field, input, send)) }
             <p class="do">
-                <Button
-                    kind={ButtonKind::Primary}
-                    attribute={("data-subject", format!("{}.{}", attempt.decision_index, draft.field_index))}
-                    onclick={click_handler(AnswerMsg::Submit, send)}
-                >
+                <Button kind={ButtonKind::Primary} onclick={click_handler(AnswerMsg::Submit, send)}>
                     { submit_label }
                 </Button>
                 if draft.field_index > 0 {

@@ -118,7 +118,7 @@ test("D17 a link is cut one way, looks so, and is mended; all links are made slo
   await link.getByLabel("Min latency").fill("2000");
   await link.getByLabel("Max latency").fill("1000");
   await button(link, "Apply both ways").click();
-  await page.getByText(/action failed|between|above/i).first().waitFor();
+  await link.getByText("Min latency: Enter a number from 0 to 1000 ms.").waitFor();
   await link.getByLabel("Max latency").fill("3000");
   await button(link, "Apply both ways").click();
   await page.locator(".stage .wait").first().waitFor();

@@ -5,6 +5,8 @@ import { describeControls } from "./lesson-input.js";
 
 /** Not every touch browser counts taps, so two taps this close in time count as a double tap. */
 const DOUBLE_TAP_MS = 300;
+/** The limit for two taps that the browser has counted. */
+const COUNTED_TAP_MS = 500;
 /** The two halves of a double click or tap are closer than this. */
 const SAME_SPOT_PX = 24;
 
@@ -53,7 +55,8 @@ export function guardDoubleClicks(root) {
     // Android also counts two taps on neighbouring controls as a double tap.
     if (!previous || Math.hypot(event.x - previous.x, event.y - previous.y) >= SAME_SPOT_PX) return false;
     // The system counts a mouse's clicks, by the speed that its user has set.
-    const isSecondHalf = event.detail === 2 || (isTap && previous.isTap && performance.now() - previous.atMs < DOUBLE_TAP_MS);
+    const isCounted = event.detail === 2;
+    const isSecondHalf = isTap ? previous.isTap && performance.now() - previous.atMs < (isCounted ? COUNTED_TAP_MS : DOUBLE_TAP_MS) : isCounted;
     if (!isSecondHalf) return false;
     const { control, meaning } = aimOf(event, root);
     return control !== previous.control || meaning !== previous.meaning;

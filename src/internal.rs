@@ -61,7 +61,6 @@ pub mod page {
     pub use crate::app::stage::node_table::view::columns::{Logs, SlotState};
     pub use crate::app::stage::node_table::view::entries::RunLogs;
     pub use crate::app::stage::playback::model::bulk::Bulk;
-    pub use crate::app::stage::playback::model::player::PlaybackMsg;
     pub use crate::app::stage::saved_runs::model::store::backup;
     pub use crate::app::stage::steps::view::list::{ListedStep, StepFilter, listed_steps};
     pub use crate::app::stage::steps::view::moves::{NamedMoves, with_moves};
@@ -71,6 +70,7 @@ pub mod page {
     /// The replay of imported logs.
     pub mod logs {
         pub use crate::app::common::model::log_import::Imported;
+        pub use crate::app::places::check_logs::model::simulate::{Remark, Simulation};
         pub use crate::app::places::check_logs::model::state::{EXAMPLE, ImportedLogs};
         pub use crate::app::places::check_logs::view::panels::{axis, sequence, state_table};
         pub use crate::app::places::check_logs::view::replay::{leadership_timeline, narration, scene};

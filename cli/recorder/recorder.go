@@ -554,6 +554,7 @@ type recMessage struct {
 	count                                  recNumber // of the entries
 	terms                                  []int64   // of the entries; nil if unknown
 	firstIndex                             recNumber // as stored in the first entry
+	mayBePreVote                           bool      // if so, none of the values is printed
 }
 
 func (m recMessage) isVote() bool { return m.kind == "vote" || m.kind == "pre_vote" }
@@ -596,6 +597,8 @@ type recPositions struct {
 
 func (p *recPositions) convert(m recMessage) recMessage {
 	switch {
+	case m.mayBePreVote:
+		return recMessage{kind: m.kind, mayBePreVote: true}
 	case m.isVote():
 		m = p.convertVote(m)
 	case m.kind == "append":
@@ -813,8 +816,12 @@ func recKind(method string) string {
 	return "unknown"
 }
 
-// recLayout gives the field that has each meaning.
-type recLayout map[string]recLeaf
+// recLayout gives the field that has each meaning, and the paths of the other
+// fields, unless they are to be ignored.
+type recLayout struct {
+	fields  map[string]recLeaf
+	unknown []string
+}
 
 // recMatch finds the fields of a request, a reply or an entry. A field of a
 // nested struct is matched by its whole path, such as Prev.Term, or failing
@@ -824,7 +831,7 @@ func recMatch(method, part string, value *recStruct, names []recName) recLayout 
 	if layout, ok := recorder.layouts[key]; ok {
 		return layout
 	}
-	layout, taken, leaves := recLayout{}, map[string]bool{}, value.leaves()
+	layout, taken, leaves := recLayout{fields: map[string]recLeaf{}}, map[string]bool{}, value.leaves()
 	override := func(leaf recLeaf) string {
 		return recOverride(method+"."+leaf.path, method+"."+leaf.name, leaf.path, leaf.name)
 	}
@@ -835,13 +842,17 @@ func recMatch(method, part string, value *recStruct, names []recName) recLayout 
 				found = append(found, leaf)
 			}
 		}
-		if _, done := layout[name.meaning]; !done && len(found) == 1 {
-			layout[name.meaning], taken[found[0].path] = found[0], true
+		if _, done := layout.fields[name.meaning]; !done && len(found) == 1 {
+			layout.fields[name.meaning], taken[found[0].path] = found[0], true
 		}
 	}
 	for _, name := range names {
 		meaning := name.meaning
-		try(name, func(leaf recLeaf) bool { return override(leaf) == meaning })
+		isNamed := func(leaf recLeaf) bool { return override(leaf) == meaning }
+		try(name, isNamed)
+		if meaning == "pre_vote" {
+			try(recName{meaning: meaning, shape: recInteger}, isNamed)
+		}
 	}
 	for _, byPath := range []bool{true, false} {
 		for _, name := range names {
@@ -860,12 +871,16 @@ func recMatch(method, part string, value *recStruct, names []recName) recLayout 
 	var missing, unused []string
 	hasBoolean := false
 	for _, name := range names {
-		if _, ok := layout[name.meaning]; !ok && !recOptional[name.meaning] {
+		if _, ok := layout.fields[name.meaning]; !ok && !recOptional[name.meaning] {
 			missing = append(missing, name.meaning)
 		}
 	}
 	for _, leaf := range leaves {
-		if !taken[leaf.path] && leaf.shape != recOther && override(leaf) != "ignore" {
+		if taken[leaf.path] || override(leaf) == "ignore" {
+			continue
+		}
+		layout.unknown = append(layout.unknown, leaf.path)
+		if leaf.shape != recOther {
 			unused, hasBoolean = append(unused, leaf.path), hasBoolean || leaf.shape == recBoolean
 		}
 	}
@@ -882,7 +897,7 @@ func recMatch(method, part string, value *recStruct, names []recName) recLayout 
 }
 
 func (l recLayout) get(meaning string, value *recStruct) interface{} {
-	leaf, ok := l[meaning]
+	leaf, ok := l.fields[meaning]
 	if !ok {
 		return nil
 	}
@@ -918,6 +933,13 @@ func recRequest(method string, args *recStruct) (m recMessage, problem string) {
 	}
 	if layout.number("pre_vote", args).value != 0 {
 		m.kind = "pre_vote"
+	}
+	// Taken for a vote, a pre-vote would make correct code look wrong.
+	if _, hasFlag := layout.fields["pre_vote"]; m.kind == "vote" && !hasFlag && len(layout.unknown) > 0 {
+		recNote("the contents of calls to %s are left out, because the unknown fields %s may mark a pre-vote; "+
+			"set RAFTWERK_NAMES=%s.FIELD=ignore, or =pre_vote for a field that is true or not 0 in a pre-vote",
+			method, strings.Join(layout.unknown, ", "), method)
+		m.mayBePreVote = true
 	}
 	if size, _ := layout.get("snapshot", args).(recSize); size > 0 {
 		recNote("a call to %s that carries a snapshot is recorded with its term only", method)
@@ -959,6 +981,9 @@ func (m *recMessage) readEntries(method string, entries []interface{}) {
 // recAnswer reads the reply to a request.
 func recAnswer(method string, request recMessage, reply *recStruct) recMessage {
 	m := recMessage{kind: request.kind + "_answer"}
+	if request.mayBePreVote {
+		return m
+	}
 	if reply == nil {
 		recNote("the reply of %s is not a struct", method)
 		return m

@@ -129,7 +129,6 @@ trace-undecodable = { $count ->
         [one] One line has
        *[other] { $count } lines have
     } unreadable characters (first: { $place }). Names may be misread or mixed up, so the result may be wrong. Save the log as UTF-8 and import it again.
-trace-mixed-servers = The lines of several servers seem to be mixed, and no known prefix tells them apart, so the result may be wrong. Import one file per server.
 trace-failed-without-calls = { $title } failed, and none of its calls was recorded (the tester’s message: { $message }).
 trace-unnamed-test = A test
 trace-no-times = At least one file has no timestamps, so no durations are shown.
@@ -182,6 +181,10 @@ trace-unchecked-majority = Cannot check the winner’s majority in { $count } of
         [one] 1 election
        *[other] { $total } elections
     }: the files do not record the votes or the voter set.
+trace-unchecked-kafka-majority = Cannot check the winner’s majority in { $count } of { $total ->
+        [one] 1 election
+       *[other] { $total } elections
+    }: Raftwerk does not count the votes in Kafka’s logs.
 trace-unchecked-elections = Elections may be missing from the table, because the log files do not cover all nodes at all times.
 trace-unchecked-nodes = Cannot check nodes whose log output is missing: { $nodes }.
 trace-evidence = Evidence
@@ -425,6 +428,18 @@ trace-violation-count = { $count ->
        *[other] { $count } violations
     }
 trace-simulate = Simulate from here
+trace-simulated = Differences from the logs
+trace-simulated-names = The nodes are numbered, so that links and pictures contain no real names: { $names }.
+trace-simulated-omitted = Only the voters are simulated. Left out: { $nodes }.
+trace-simulated-no-leader = The simulation could not start with { $node } as the leader.
+trace-simulated-term = The leader starts in { $word } { $term }.
+trace-simulated-no-commit = The commit indexes start at 0, because the known entries do not support the logged ones.
+trace-simulated-renumbered = Earlier entries are left out: the first entry here is entry { $index } of the real cluster.
+trace-simulated-assumed = The log files do not show all entries, so some or all of the nodes’ logs are assumed.
+trace-paste = Paste log lines
+trace-paste-other = Paste other logs
+trace-check-pasted = Check these lines
+trace-apply-patterns = Apply to these logs
 trace-patterns = Patterns
 trace-patterns-help = Copy one log line for each event type. Replace its variable parts with {"{node}"}, {"{term}"} or {"{to}"}. Then add => and the event type: follower, candidate, leader, grants, refuses, got vote, start, stop or applies. Example: {"S{node} Granting Vote to S{to} at T{term} => grants"}
 trace-unknown-format = Unknown log format
@@ -459,6 +474,7 @@ trace-error-empty = { $file } is empty.
 trace-error-undecodable = { $file } has unreadable characters, and no line was recognized. Extract it if it is an archive, or save it as UTF-8.
 trace-error-unreadable = { $file } cannot be read ({ $reason }).
 trace-error-folder = { $detail } is a folder. Select the log files in it.
+trace-error-mixed = { $file } seems to mix the lines of several servers, and line { $line } does not say which one wrote it. Import each server’s log as a separate file, with no lines left out in the middle.
 trace-error-nodes = A Raft group exceeds the limit of { $max } nodes.
 trace-error-limit = { $file } exceeds the limit of { $limit }. Import a shorter excerpt.
 trace-limit-bytes = { $max } MB after decompression

@@ -47,6 +47,7 @@ fn to_js_error(failure: ReadError) -> JsValue {
         ReadError::TooManyNodes | ReadError::File { problem: FileProblem::TooLarge(_), .. } => {
             (Code::TooMuch.name(), "text")
         }
+        ReadError::MixedServers { .. } => (Code::Contradiction.name(), "text"),
         ReadError::File { .. } => (Code::Shape.name(), "text"),
         ReadError::Pattern { .. } => (Code::Shape.name(), "patterns"),
     };

@@ -44,7 +44,8 @@ test("logs open on the election table, and a row leads to the protocol view and 
   await button(page, "Pause").click();
   await button(page, "Simulate from here").click();
   await page.locator(".log-replay").waitFor({ state: "detached" });
-  assert.match((await names(page))[0], /^n1, leader/);
+  assert.match((await names(page))[0], /^Node 1, leader/);
+  await page.locator(".log-remarks").getByText("1 = n1").waitFor();
   await done();
 });
 
@@ -179,5 +180,18 @@ test("a failed test says how the log ends for each node, and a cited line opens 
   assert.match(await node.textContent(), /^Node 1Last heard from node 0 as the leader in term 1, 5\.4 s before the end/);
   await node.getByRole("button", { name: "run.log:14" }).press("Enter");
   await page.locator(".log-replay").waitFor();
+  await done();
+});
+
+test("a phone pastes logs into a field, and stored patterns read them", async () => {
+  const viewport = { width: 375, height: 667 };
+  const { page, done } = await open(browser, server.address, { real: true, viewport });
+  await drop(page, { "out.txt": "S4 votes for S1 at T1" });
+  await page.getByRole("textbox", { name: "Patterns" }).fill("S{node} votes for S{to} at T{term} => grants");
+  await page.getByRole("heading", { name: "No violations found" }).waitFor();
+  await page.reload();
+  await page.getByRole("textbox", { name: "Paste log lines" }).fill("S4 votes for S1 at T1\nS4 votes for S2 at T1");
+  await button(page, "Check these lines").click();
+  await page.getByRole("heading", { name: "1 violation" }).waitFor();
   await done();
 });

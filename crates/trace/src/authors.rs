@@ -2,6 +2,8 @@
 //!
 //! Many lines, such as "shutting down", do not name their node. Such a line is attributed to the node that names itself
 //! in the surrounding lines of the same [`Stream`], or else to its [source](crate::sources), such as its pod or file.
+//! Nothing is guessed: where a stream has the lines of several servers, a line goes to one of them only if the times show
+//! where its log begins or ends. If that would distort the account, [`Authors::first_mixed_line`] ends the import.
 
 use crate::error::ReadError;
 use crate::format::Format;
@@ -10,9 +12,10 @@ use crate::parsed_line::ParsedLine;
 use crate::servers::Servers;
 use crate::sources::{Sources, UNNAMED_SOURCE};
 use crate::split::{Record, SectionPart};
-use crate::timeline::Timeline;
+use crate::timeline::{Claim, TimedLine, Timeline, Timelines};
 use raftwerk_engine::raft::RoleKind;
 use std::collections::{BTreeMap, BTreeSet};
+use std::ops::RangeInclusive;
 
 /// The most nodes in one stream, before clusters are separated and Kafka's observers are left out.
 const STREAM_NODES_MAX: usize = 250;
@@ -26,14 +29,18 @@ struct Stream {
     is_raft: bool,
     /// The role in the last line that has one. A start counts as unattached, and a timeout as prospective.
     last_role: Option<RoleKind>,
-    /// Whether two successive lines, read in either order, cannot be from one hashicorp/raft server.
-    mixes_servers: bool,
+    /// The first line that cannot be from the same hashicorp/raft server as the one before, read in either order.
+    impossible_transition: Option<u32>,
     timeline: Timeline,
+    /// The [jumps](Timeline::jumps) of `timeline`.
+    jumps: Vec<RangeInclusive<u32>>,
+    /// The lines in which a server starts, in order.
+    start_lines: Vec<u32>,
 }
 
 impl Stream {
-    /// Records the line's role, and sets `mixes_servers` if one server cannot have made that transition.
-    fn track_role(&mut self, parsed_line: &ParsedLine) {
+    /// Records the line's role, and notes if one server cannot have made that transition.
+    fn track_role(&mut self, line_number: u32, parsed_line: &ParsedLine) {
         use RoleKind::{Leader, Prospective, Unattached};
         let last_role = match (&parsed_line.event_kind, parsed_line.role) {
             (EventKind::Start | EventKind::Note(Note::NewServer), _) => Unattached,
@@ -43,14 +50,30 @@ impl Stream {
         };
         // A leader does not time out, and a timeout does not lead straight to leadership. Nor does a server enter the
         // same role twice in a row, although it may time out repeatedly.
-        self.mixes_servers |= match (self.last_role.replace(last_role), last_role) {
+        let is_impossible = match (self.last_role.replace(last_role), last_role) {
             (Some(Prospective), Leader) | (Some(Leader), Prospective) => true,
             (previous_role, _) => previous_role == Some(last_role) && last_role != Prospective,
         };
+        if is_impossible {
+            self.impossible_transition.get_or_insert(line_number);
+        }
+    }
+
+    /// Whether time jumps back between these two lines.
+    fn has_jump(&self, from_line: u32, to_line: u32) -> bool {
+        let first_jump = self.jumps.get(self.jumps.partition_point(|jump| *jump.start() < from_line));
+        first_jump.is_some_and(|jump| *jump.end() <= to_line)
+    }
+
+    /// Whether a server starts after the one line, and by the other.
+    fn has_start(&self, after_line: u32, to_line: u32) -> bool {
+        let first_start = self.start_lines.get(self.start_lines.partition_point(|&line| line <= after_line));
+        first_start.is_some_and(|&line| line <= to_line)
     }
 
     /// The author of a line that names none, unless the lines of several nodes are interleaved around it. Between the
-    /// lines of two nodes, a startup message belongs to the next node, and any other to the previous one.
+    /// lines of two nodes, it is the node from which no jump of the time separates it. Without any jump, a startup
+    /// message belongs to the next node, and a line before that node's start to the previous one.
     fn author(&self, line_number: u32, is_startup: bool) -> Option<&String> {
         let mut enclosing_spans = self
             .line_spans
@@ -74,8 +97,57 @@ impl Stream {
                 other_node != node && first_line < end && start < last_line
             })
         };
-        let nearest_span = if is_startup { next_span.or(previous_span) } else { previous_span.or(next_span) };
+        let is_joined_to_previous =
+            previous_span.is_some_and(|(_, &(_, last_line))| !self.has_jump(last_line, line_number));
+        let is_joined_to_next = next_span.is_some_and(|(_, &(first_line, _))| !self.has_jump(line_number, first_line));
+        // etcd names its node one line before they log its start.
+        let precedes_start =
+            || next_span.is_some_and(|(_, &(first_line, _))| self.has_start(line_number, first_line + 1));
+        let nearest_span = match (is_joined_to_previous, is_joined_to_next) {
+            // The line may be from an older file of the only node.
+            _ if self.line_spans.len() == 1 => previous_span.or(next_span),
+            (true, false) => previous_span,
+            (false, true) => next_span,
+            (true, true) if is_startup => next_span,
+            (true, true) if precedes_start() => previous_span,
+            _ => None,
+        };
         nearest_span.filter(|&nearest_span| !overlaps_other_span(nearest_span)).map(|(node, _)| node)
+    }
+}
+
+fn claim(parsed_line: &ParsedLine) -> Claim {
+    match parsed_line.event_kind {
+        _ if parsed_line.alias.as_ref().is_some_and(|alias| alias.is_banner) => Claim::Starts,
+        EventKind::Start | EventKind::Note(Note::NewServer) => Claim::Starts,
+        EventKind::Stop => Claim::Stops,
+        _ => parsed_line.role.map_or(Claim::None, Claim::Role),
+    }
+}
+
+/// Whether a server logs this line shortly before it names itself.
+fn is_startup(parsed_line: &ParsedLine) -> bool {
+    claim(parsed_line) == Claim::Starts || matches!(parsed_line.event_kind, EventKind::Note(Note::Timeout { .. }))
+}
+
+/// Whether the account loses something without this line. Any program may log that it shuts down, and periodic errors
+/// repeat what other lines say.
+const fn is_about_raft(parsed_line: &ParsedLine) -> bool {
+    match parsed_line.event_kind {
+        EventKind::Stop | EventKind::Note(Note::ShuttingDown | Note::Pause { .. }) => false,
+        EventKind::Note(Note::ProbeFailed(_) | Note::NoLeader) => false,
+        _ => parsed_line.is_event(),
+    }
+}
+
+/// The peer that a line's author answers or tries to reach. It is never the author itself.
+fn contacted_peer(parsed_line: &ParsedLine) -> Option<&String> {
+    match &parsed_line.event_kind {
+        EventKind::Send(message) => Some(&message.to),
+        EventKind::Note(
+            Note::RequestFailed(peer) | Note::Unreachable(peer) | Note::Reachable(peer) | Note::ProbeFailed(peer),
+        ) => Some(peer),
+        _ => None,
     }
 }
 
@@ -92,7 +164,11 @@ pub(crate) struct Authors<'a> {
 }
 
 impl<'a> Authors<'a> {
-    pub(crate) fn new(section_parts: &'a [SectionPart]) -> Result<Self, ReadError> {
+    /// `problem_timelines` has the times of the [problems](crate::problem_reports), whose lines are no records.
+    pub(crate) fn new(
+        section_parts: &'a [SectionPart],
+        problem_timelines: Option<&Timelines>,
+    ) -> Result<Self, ReadError> {
         let sources = Sources::new(section_parts);
         let servers = Servers::new(section_parts, &sources);
         let (mut streams_by_part, mut nodes_by_source) = (Vec::new(), BTreeMap::<_, BTreeSet<_>>::new());
@@ -103,12 +179,24 @@ impl<'a> Authors<'a> {
             for Record { line: line_number, origin, parsed_line, may_lack_start, .. } in
                 part.serialized_records().take_while(|_| !names_all_authors)
             {
-                let stream = streams.entry(origin).or_default();
+                let stream = streams.entry(origin).or_insert_with(|| {
+                    let key = (part.file_name.clone(), origin.to_owned());
+                    let timeline = problem_timelines.and_then(|timelines| timelines.get(&key)).cloned();
+                    Stream { timeline: timeline.unwrap_or_default(), ..Stream::default() }
+                });
                 stream.is_raft |= parsed_line.role.is_some();
-                stream.track_role(&parsed_line);
+                stream.track_role(line_number, &parsed_line);
+                if claim(&parsed_line) == Claim::Starts {
+                    stream.start_lines.push(line_number);
+                }
                 // A pause is recorded only at the restart that ends it, so its time may be out of order.
-                if matches!(part.format, Format::Etcd | Format::Hashicorp) && !parsed_line.event_kind.is_pause() {
-                    stream.timeline.add(parsed_line.time, !parsed_line.node.is_empty());
+                if matches!(part.format, Format::Etcd | Format::Hashicorp)
+                    && !parsed_line.event_kind.is_pause()
+                    && let Some(stamp) = parsed_line.time
+                {
+                    let claim = claim(&parsed_line);
+                    let is_named = !parsed_line.node.is_empty();
+                    stream.timeline.add(TimedLine { number: line_number, stamp, is_named, claim });
                 }
                 // If the start of the line may be cut off, its node's name may be incomplete.
                 if !parsed_line.node.is_empty() && !may_lack_start {
@@ -119,6 +207,10 @@ impl<'a> Authors<'a> {
                 if stream.line_spans.len() > STREAM_NODES_MAX && part.format != Format::Kafka {
                     return Err(ReadError::TooManyNodes);
                 }
+            }
+            for stream in streams.values_mut() {
+                stream.timeline.sort();
+                stream.jumps = stream.timeline.jumps();
             }
             for (origin, stream) in streams.iter().filter(|(_, stream)| !stream.line_spans.is_empty()) {
                 let source = sources.name(origin, &part.file_name).to_owned();
@@ -133,12 +225,38 @@ impl<'a> Authors<'a> {
         self.streams_by_part.iter().flat_map(BTreeMap::values)
     }
 
-    /// Whether lines that name no server were attributed to one server, although they must be from several.
-    pub(crate) fn has_mixed_stream(&self) -> bool {
-        let is_hashicorp = self.section_parts[0].format == Format::Hashicorp;
-        self.streams_by_part().any(|stream| {
-            is_hashicorp && stream.mixes_servers && stream.line_spans.is_empty() || stream.timeline.mixes_servers()
-        })
+    /// A line that shows that a stream has the lines of several servers, which cannot be told apart.
+    pub(crate) fn first_mixed_line(&self) -> Option<u32> {
+        let format = self.section_parts[0].format;
+        if !matches!(format, Format::Etcd | Format::Hashicorp) {
+            return None;
+        }
+        let in_stream = |stream: &Stream| {
+            let is_anonymous = format == Format::Hashicorp && stream.line_spans.is_empty();
+            let author_of = |line_number| stream.author(line_number, false);
+            (stream.impossible_transition.filter(|_| is_anonymous))
+                .or_else(|| stream.timeline.second_account())
+                .or_else(|| stream.timeline.stop_of_running_server(author_of))
+                .or_else(|| stream.timeline.replication_by_follower(author_of))
+        };
+        let in_part = |part_index: usize| {
+            let records = self.section_parts[part_index].serialized_records();
+            records.filter(|record| record.parsed_line.node.is_empty()).find_map(
+                |Record { line, origin, parsed_line, .. }| {
+                    let stream = self.streams_by_part[part_index].get(origin)?;
+                    let is_mixed = match stream.author(line, is_startup(&parsed_line)) {
+                        Some(author) => contacted_peer(&parsed_line)
+                            .is_some_and(|peer| self.servers.server_name(peer, parsed_line.time) == author),
+                        // hashicorp/raft names its server in so few lines that the rest would suggest false causes.
+                        None => {
+                            format == Format::Hashicorp && stream.line_spans.len() > 1 && is_about_raft(&parsed_line)
+                        }
+                    };
+                    is_mixed.then_some(line)
+                },
+            )
+        };
+        self.streams_by_part().find_map(in_stream).or_else(|| (0..self.section_parts.len()).find_map(in_part))
     }
 
     /// The number of lines about Raft whose author is unknown, and the first of them.
@@ -148,13 +266,7 @@ impl<'a> Authors<'a> {
         let records = part_indexes
             .flat_map(|part_index| self.attributed_records(part_index))
             .filter(|record| record.parsed_line.node.is_empty());
-        // Any program may log that it shuts down, and periodic errors repeat what other lines say.
-        let is_raft = |parsed_line: &ParsedLine| match parsed_line.event_kind {
-            EventKind::Stop | EventKind::Note(Note::ShuttingDown | Note::Pause { .. }) => false,
-            EventKind::Note(Note::ProbeFailed(_) | Note::NoLeader) => false,
-            _ => parsed_line.is_event(),
-        };
-        let lines = records.filter(|record| is_raft(&record.parsed_line)).map(|record| (1, record.line));
+        let lines = records.filter(|record| is_about_raft(&record.parsed_line)).map(|record| (1, record.line));
         lines.reduce(|(total, first_line), (count, line_number)| (total + count, first_line.min(line_number)))
     }
 
@@ -164,14 +276,17 @@ impl<'a> Authors<'a> {
         self.nodes_by_source.get(source).filter(|nodes| nodes.len() == 1 && source != UNNAMED_SOURCE)?.first()
     }
 
-    /// The node that wrote a line which is not a record, or else the name of its source.
-    pub(crate) fn author_of_line(&self, file: &str, origin: &str, line_number: u32) -> &str {
+    /// The node that wrote a line which is not a record, or else the name of its source. `None` if it may be any of
+    /// several nodes in its stream.
+    pub(crate) fn author_of_line(&self, file: &str, origin: &str, line_number: u32) -> Option<&str> {
         let source = self.sources.name(origin, file);
         let streams_by_part =
             self.section_parts.iter().zip(&self.streams_by_part).find(|(part, _)| part.file_name == file);
-        let author =
-            streams_by_part.and_then(|(_, streams_by_part)| streams_by_part.get(origin)?.author(line_number, false));
-        author.or_else(|| self.only_node(source)).map_or(source, String::as_str)
+        let stream = streams_by_part.and_then(|(_, streams_by_part)| streams_by_part.get(origin));
+        match stream.and_then(|stream| stream.author(line_number, false)).or_else(|| self.only_node(source)) {
+            Some(author) => Some(author),
+            None => stream.is_none_or(|stream| stream.line_spans.is_empty()).then_some(source),
+        }
     }
 
     /// The records of a part whose author is known, with `node` filled in.
@@ -201,11 +316,6 @@ impl<'a> Authors<'a> {
                 return (!is_truncated).then_some(record);
             }
             let stream = &self.streams_by_part[part_index][record.origin];
-            let is_startup = parsed_line.alias.as_ref().is_some_and(|alias| alias.is_banner)
-                || matches!(
-                    parsed_line.event_kind,
-                    EventKind::Start | EventKind::Note(Note::NewServer | Note::Timeout { .. })
-                );
             // Whether this line alone is reason enough to count its source as a node.
             let implies_raft_node = match parsed_line.event_kind {
                 EventKind::Note(Note::LogLost { .. }) => true,
@@ -216,22 +326,23 @@ impl<'a> Authors<'a> {
                 _ => false,
             };
             let source = self.sources.name(record.origin, &part.file_name);
-            parsed_line.node = match stream.author(record.line, is_startup).or_else(|| self.only_node(source)) {
-                Some(node) => node.clone(),
-                None if implies_raft_node || stream.is_raft && stream.line_spans.is_empty() => {
-                    // The node is named after its source, but its peers know it by an address. Lists of voters, and
-                    // with several streams any mention of a peer, could therefore make one node appear as two.
-                    parsed_line.voters = None;
-                    if !is_excerpt || self.streams_by_part().nth(1).is_some() {
-                        if parsed_line.announced_leader().is_some() {
-                            return None;
+            parsed_line.node =
+                match stream.author(record.line, is_startup(parsed_line)).or_else(|| self.only_node(source)) {
+                    Some(node) => node.clone(),
+                    None if implies_raft_node || stream.is_raft && stream.line_spans.is_empty() => {
+                        // The node is named after its source, but its peers know it by an address. Lists of voters, and
+                        // with several streams any mention of a peer, could therefore make one node appear as two.
+                        parsed_line.voters = None;
+                        if !is_excerpt || self.streams_by_part().nth(1).is_some() {
+                            if parsed_line.announced_leader().is_some() {
+                                return None;
+                            }
+                            parsed_line.forget_peers();
                         }
-                        parsed_line.forget_peers();
+                        source.to_owned()
                     }
-                    source.to_owned()
-                }
-                None => String::new(),
-            };
+                    None => String::new(),
+                };
             Some(record)
         })
     }

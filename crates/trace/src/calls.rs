@@ -10,7 +10,7 @@ use serde::{Deserialize, Serialize};
 /// What a line says about its call, besides the message itself.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct CallTag {
-    id: u32,
+    pub id: u32,
     /// Whether the link was disabled when the request was sent.
     is_cut: bool,
 }
@@ -72,16 +72,14 @@ const TEARDOWN_US: u64 = 250_000;
 
 /// The events that send a request with an id, in order.
 fn numbered_requests<'a>(events: &'a [Event], tags: &'a [TaggedLine]) -> impl Iterator<Item = NumberedRequest> + 'a {
-    let (mut tags, mut event_count, mut follows_stop) = (tags.iter().peekable(), 0, false);
+    let (mut tags, mut event_count) = (tags.iter().peekable(), 0);
     (0..).zip(events).filter_map(move |(position, event)| {
         event_count += u32::from(event.what != EventKind::State);
-        follows_stop |= event.what == EventKind::Stop;
         let (_, tag) = tags.next_if(|&&(tagged_position, _)| tagged_position == position)?;
         (stage_and_message(event)?.0 == CallStage::Request).then_some(NumberedRequest {
             id: tag.id,
             event_count,
             line: event.line,
-            follows_stop,
         })
     })
 }
@@ -128,20 +126,23 @@ fn ids_identify_calls<'a>(events: &[Event], calls: impl Iterator<Item = &'a [Tag
     unique_requests >= 9 * ambiguous_requests && linked_responses >= 9 * orphan_responses
 }
 
-/// Moves `numbering.missing_from` back if a call shows that the log has lost a line.
-fn note_missing_lines(
-    numbering: &mut Numbering,
-    events: &[Event],
-    call_lines: &[TaggedLine],
-    last_request: Option<NumberedRequest>,
-    is_from_recorder: bool,
-) {
-    let last_line @ (_, CallTag { id, .. }) = call_lines[call_lines.len() - 1];
-    // A call that reaches its third stage, for example, must have three lines, unless it began before the log.
-    let lacks_line = stage_of(events, last_line) as usize >= call_lines.len();
-    if is_from_recorder && lacks_line && numbering.first_call.is_some_and(|first_id| id >= first_id) {
-        numbering.missing_from = Some(0);
+/// Whether a few calls lack a line between their request and their last line, although nine in ten have them all.
+fn has_lost_stages<'a>(events: &[Event], calls: impl Iterator<Item = &'a [TaggedLine]>) -> bool {
+    let (mut whole_count, mut damaged_count) = (0, 0);
+    for call_lines in calls.filter(|call_lines| stage_of(events, call_lines[0]) == CallStage::Request) {
+        // A call that reaches its third stage, for example, must have three lines.
+        match stage_of(events, call_lines[call_lines.len() - 1]) {
+            CallStage::Request => {}
+            last_stage if (last_stage as usize) < call_lines.len() => whole_count += 1,
+            _ => damaged_count += 1,
+        }
     }
+    damaged_count > 0 && whole_count >= 9 * damaged_count
+}
+
+/// Moves `numbering.missing_from` back if a call shows that the log has lost a line.
+fn note_missing_lines(numbering: &mut Numbering, call_lines: &[TaggedLine], last_request: Option<NumberedRequest>) {
+    let (_, CallTag { id, .. }) = call_lines[call_lines.len() - 1];
     // An id above that of the last request shows that this call's request line is missing.
     if let Some(request) = last_request.filter(|request| id > request.id) {
         numbering.missing_from = numbering.missing_from.into_iter().chain([request.line + 1]).min();
@@ -201,9 +202,12 @@ impl Calls {
         if !is_from_recorder && !ids_identify_calls(events, calls()) {
             return Self::default();
         }
+        if !numbering.counts_lines && has_lost_stages(events, calls()) {
+            numbering.missing_from = Some(0);
+        }
         let mut links = vec![CallLink::default(); events.len()];
         for call_lines in calls() {
-            note_missing_lines(&mut numbering, events, call_lines, last_request, is_from_recorder);
+            note_missing_lines(&mut numbering, call_lines, last_request);
             if ambiguous_request_count(events, call_lines) == 0 {
                 link_stages(&mut links, events, call_lines);
             }

@@ -61,6 +61,13 @@ pub enum ReadError {
     NothingReadable { file: String },
     #[error("one Raft group has more than {REPLICAS_MAX} nodes")]
     TooManyNodes,
+    /// One file has the lines of several servers, and the author of this line could only be guessed.
+    #[error(
+        "{} seems to mix the lines of several servers, and line {line} does not say which one wrote it; \
+         import each server's log as a separate file, with no lines left out in the middle",
+        if .file.is_empty() { "the text" } else { .file }
+    )]
+    MixedServers { file: String, line: u32 },
     #[error("pattern {line}: {why}")]
     Pattern { line: usize, why: String },
     /// Every trace line was rejected; this is the first one.

@@ -6,6 +6,7 @@
 
 use crate::calls::Calls;
 use crate::clock::Clock;
+use crate::error::ReadError;
 use crate::format::Format;
 use crate::line::Event;
 use crate::print_mistakes::PrintMistake;
@@ -122,8 +123,6 @@ pub struct Import {
     pub unattributed: Option<(usize, u32)>,
     /// Lines with characters that could not be decoded: their number, and the first one.
     pub undecodable: Option<(usize, u32)>,
-    /// Whether the lines of several servers were attributed to one, because no known prefix distinguishes them.
-    pub has_mixed_servers: bool,
     /// The first rejected lines and the first unrelated ones, in order.
     pub unread: Vec<UnreadLine>,
     /// The notes in which the [recorder](crate#terms) says that it omitted output, without duplicates.
@@ -140,6 +139,11 @@ impl Import {
         started_files
             .last()
             .map_or(Location { file: "", line }, |(file, lines_before)| Location { file, line: line - lines_before })
+    }
+
+    pub(crate) fn mixed_servers(&self, line: u32) -> ReadError {
+        let Location { file, line } = self.locate(line);
+        ReadError::MixedServers { file: file.to_owned(), line }
     }
 
     /// The names of the nodes of all sections, each once.

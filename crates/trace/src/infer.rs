@@ -7,11 +7,17 @@ use crate::format::Format;
 use crate::line::{Event, EventKind, Kind, Note, ReportedState};
 use raftwerk_engine::raft::{ReplicaSet, RoleKind};
 
+/// A node that obeys `TimeoutNow` campaigns in the same step. One that ignores it may time out much later.
+const REACTION_MAX_US: u64 = 100_000;
+
 /// Completes the events of one node. `sequence` has their indexes, in order.
 pub(crate) fn infer_missing_values(events: &mut [Event], sequence: &[usize], format: Format) {
     match format {
         Format::Lines | Format::Pattern => return infer_enclosed_terms(events, sequence),
-        Format::Etcd | Format::RaftRs => infer_initializations(events, sequence),
+        Format::Etcd | Format::RaftRs => {
+            infer_initializations(events, sequence);
+            infer_requested_campaigns(events, sequence);
+        }
         Format::Hashicorp => infer_leader_terms(events, sequence),
         Format::Kafka => {}
     }
@@ -77,6 +83,20 @@ fn infer_initializations(events: &mut [Event], sequence: &[usize]) {
         if is_transition && next_event.what == EventKind::Start && restates_stored_term {
             (events[pair[0]].what, events[pair[0]].now) =
                 (EventKind::Note(Note::Initializing), ReportedState::default());
+        }
+    }
+}
+
+/// Takes the timeout out of a "starting a new election" that follows `TimeoutNow`. etcd and raft-rs log that line for
+/// every campaign, but this one is the old leader's request.
+fn infer_requested_campaigns(events: &mut [Event], sequence: &[usize]) {
+    for pair in sequence.windows(2) {
+        let (request, campaign) = (&events[pair[0]], &events[pair[1]]);
+        if matches!(request.what, EventKind::Note(Note::TimeoutNow(_)))
+            && matches!(campaign.what, EventKind::Note(Note::Timeout { .. }))
+            && campaign.at_us.abs_diff(request.at_us) <= REACTION_MAX_US
+        {
+            events[pair[1]].what = EventKind::State;
         }
     }
 }

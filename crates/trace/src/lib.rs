@@ -24,7 +24,7 @@
 //! | read the time | `timestamp`, `clock` |
 //! | read the statement | `readers`, which produce a `parsed_line` |
 //! | use the times of unrelated lines | `process` |
-//! | separate test runs and Raft groups | `split`, with `test_outcome` for the outcome of a test |
+//! | separate test runs and Raft groups | `split`, with `test_outcome` and `recording` |
 //! | count problems that cause no election | `problem_reports`, which collects each `problem` |
 //! | attribute lines to nodes | `authors`, with `sources`, `servers` and `timeline`; `nodes` |
 //! | merge files | `merge`, with `rotation`, `infer` and `order` |
@@ -68,6 +68,7 @@ mod problem_reports;
 mod process;
 mod read;
 mod readers;
+mod recording;
 mod replay;
 mod rotation;
 mod rpc;

@@ -99,7 +99,10 @@ fn merge_parts(
 ) -> Result<(), ReadError> {
     // Ties are broken by position, which must not depend on the order in which the files were given.
     parts.sort_by(|one, other| one.file_name.cmp(&other.file_name));
-    let (format, authors) = (parts[0].format, Authors::new(&parts)?);
+    let (format, authors) = (parts[0].format, Authors::new(&parts, problem_reports.timelines(&parts[0]))?);
+    if let Some(line) = authors.first_mixed_line() {
+        return Err(import.mixed_servers(line));
+    }
     let parsed_lines = || (0..parts.len()).flat_map(|file| authors.records(file)).map(|record| record.parsed_line);
     let may_mix_clusters = matches!(format, Format::Etcd | Format::Hashicorp);
     let clusters = if may_mix_clusters { Clusters::new(parsed_lines(), &authors.servers) } else { Clusters::default() };
@@ -111,17 +114,18 @@ fn merge_parts(
         Cluster::collect(&parts, &authors, clusters.title(index), clusters.count(), &includes)
     };
     let clusters: Vec<_> = (0..clusters.count()).map(collect).collect::<Result<_, _>>()?;
-    problem_reports.name_servers(format, &parts[0].title, &authors, |id| {
+    let unattributed_problems = problem_reports.name_servers(format, &parts[0].title, &authors, |id| {
         clusters.iter().find_map(|cluster| cluster.nodes.name(id))
     });
 
     let unused_line_count = parts.iter().map(|part| part.understood_count).sum::<usize>()
         - clusters.iter().map(|cluster| cluster.used_line_count).sum::<usize>();
     import.understood = import.understood.saturating_sub(unused_line_count);
-    import.has_mixed_servers |= authors.has_mixed_stream();
     let unattributed =
         (unused_line_count > 0).then(|| authors.unattributed_lines()).flatten().into_iter().chain(import.unattributed);
-    import.unattributed = unattributed.reduce(|(total, first), (count, line)| (total + count, first.min(line)));
+    import.unattributed = unattributed
+        .chain(unattributed_problems)
+        .reduce(|(total, first), (count, line)| (total + count, first.min(line)));
     let clusters: Vec<_> =
         clusters.into_iter().map(|cluster| cluster.split_by_id(&parts, &authors)).collect::<Result<_, _>>()?;
     // Free the parsed lines before the sections take more memory.

@@ -16,8 +16,6 @@ pub(crate) struct NumberedRequest {
     /// The number of messages, starts and stops up to and including this one.
     pub event_count: u32,
     pub line: u32,
-    /// Whether a node has stopped before it. Without the recorder, a killed node may use up ids without printing them.
-    pub follows_stop: bool,
 }
 
 /// Which kind of counter the ids follow, and which lines they show to be missing.
@@ -25,8 +23,6 @@ pub(crate) struct NumberedRequest {
 pub(crate) struct Numbering {
     /// Whether the ids count lines. Otherwise a lost message cannot be told from a missing line.
     pub counts_lines: bool,
-    /// The id of the first request, if the ids count calls.
-    pub first_call: Option<u32>,
     /// Whether lines are missing before the first request.
     pub lacks_start: bool,
     /// The first line from which lines may be missing. It is 0 if they may be missing anywhere.
@@ -34,7 +30,7 @@ pub(crate) struct Numbering {
 }
 
 impl Numbering {
-    const UNKNOWN: Self = Self { counts_lines: false, first_call: None, lacks_start: false, missing_from: None };
+    const UNKNOWN: Self = Self { counts_lines: false, lacks_start: false, missing_from: None };
 
     /// Compares the increase between successive ids with both kinds of counter. Unless the recorder has printed them
     /// (`is_from_recorder`), the ids are treated as a counter only if most of them follow one.
@@ -51,7 +47,7 @@ impl Numbering {
             };
             let counts_lines = id_increase == request.event_count - previous_request.event_count;
             first_gap_line = first_gap_line.or((!counts_lines).then_some(previous_request.line + 1));
-            skips_calls |= id_increase > 1 && (is_from_recorder || !request.follows_stop);
+            skips_calls |= id_increase > 1;
             line_counter_matches += u64::from(counts_lines);
             call_counter_matches += u64::from(id_increase == 1);
             (previous_request, pair_count) = (request, pair_count + 1);
@@ -62,9 +58,7 @@ impl Numbering {
         match first_gap_line {
             // At most half of the successive pairs fit either counter, so the ids are something else.
             _ if !is_from_recorder && 2 * line_counter_matches.max(call_counter_matches) <= pair_count => Self::UNKNOWN,
-            _ if counts_calls && !skips_calls => {
-                Self { first_call: Some(first_request.id), lacks_start: first_request.id > 1, ..Self::UNKNOWN }
-            }
+            _ if counts_calls && !skips_calls => Self { lacks_start: first_request.id > 1, ..Self::UNKNOWN },
             None if !counts_calls => Self { counts_lines: true, lacks_start: !has_all_earlier_lines, ..Self::UNKNOWN },
             Some(_) if !counts_calls && has_all_earlier_lines => {
                 Self { counts_lines: true, missing_from: first_gap_line, ..Self::UNKNOWN }

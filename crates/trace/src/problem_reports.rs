@@ -14,7 +14,7 @@ use crate::problem::{Problem, ProblemReport, SlowWrite};
 use crate::sources;
 use crate::split::{Record, SectionPart, Splitter};
 use crate::test_outcome::shortened;
-use crate::timeline::Timeline;
+use crate::timeline::{Claim, TimedLine, Timeline, Timelines};
 use crate::timestamp::{self, Stamp};
 use crate::unwrap::origin;
 use raftwerk_engine::raft::REPLICAS_MAX;
@@ -28,8 +28,16 @@ pub(crate) struct ProblemReports {
     reports: Vec<(ProblemReport, Option<LineSource>)>,
     /// The addresses of hashicorp/raft servers by ID, since statements name a peer by either.
     addresses: BTreeMap<String, String>,
-    /// The times of the lines that do not name their node, by file and prefix.
-    timelines: BTreeMap<(String, String), Timeline>,
+    /// The times of the lines that do not name their node.
+    timelines: BTreeMap<Product, Timelines>,
+}
+
+/// A log format, and for hashicorp/raft the Raft group. Several products may share a host and its journal.
+type Product = (Format, Option<&'static str>);
+
+/// `title` is a system's name or a section's title. That of a section from Vault or Nomad ends with the product's name.
+fn product(format: Format, title: &str) -> Product {
+    (format, ["Vault", "Nomad"].into_iter().find(|name| title.ends_with(name)))
 }
 
 /// The file of a line, and the host or pod in its prefix.
@@ -115,16 +123,25 @@ impl ProblemReports {
         };
         let line_source = LineSource { file: file.to_owned(), origin: origin(line).to_owned() };
         let line_source = Some(line_source).filter(|_| matches!(format, Format::Etcd | Format::Hashicorp));
-        if let Some(LineSource { file, origin }) = &line_source {
-            self.timelines.entry((file.clone(), origin.clone())).or_default().add(time, false);
+        if let (Some(LineSource { file, origin }), Some(stamp)) = (&line_source, time) {
+            let is_replication = problem == Problem::UnreachablePeer && !statement.as_str().ends_with("RPC");
+            let claim = if is_replication { Claim::Replicates } else { Claim::None };
+            let timelines = self.timelines.entry(product(format, &report.system)).or_default();
+            let timeline = timelines.entry((file.clone(), origin.clone())).or_default();
+            timeline.add(TimedLine { number: line_number, stamp, is_named: false, claim });
         }
         self.add(report, line_source);
         true
     }
 
-    /// Whether the problems of several servers have the same file and prefix.
-    pub(crate) fn has_mixed_source(&self) -> bool {
-        self.timelines.values().any(Timeline::mixes_servers)
+    /// A line that shows that the problems of several servers have the same file and prefix.
+    pub(crate) fn first_mixed_line(&self) -> Option<u32> {
+        self.timelines.values().flat_map(Timelines::values).find_map(Timeline::second_account)
+    }
+
+    /// The times of the problems that belong with a section's lines. In a test's output, they may be from another run.
+    pub(crate) fn timelines(&self, part: &SectionPart) -> Option<&Timelines> {
+        self.timelines.get(&product(part.format, &part.title)).filter(|_| !part.is_test_output)
     }
 
     /// Parses the peer and the error from the text after "failed to contact" or the like, and records the peer's
@@ -184,30 +201,36 @@ impl ProblemReports {
         }
     }
 
-    /// Gives the servers of one section their names in its election table.
+    /// Gives the servers of one section their names in its election table. A report that may add up the lines of
+    /// several servers is dropped; the result has the number of lines and the first line of each such report.
     pub(crate) fn name_servers<'a>(
         &mut self,
         format: Format,
         section_title: &str,
         authors: &Authors<'_>,
         display_name: impl Fn(&str) -> Option<&'a String>,
-    ) {
-        for (report, line_source) in &mut self.reports {
-            // Several products may share a host and its journal. The titles of Vault's and Nomad's sections end with
-            // the product's name.
-            let is_same_product = report.format == format
-                && ["Vault", "Nomad"]
-                    .iter()
-                    .all(|&product| section_title.ends_with(product) == (report.system == product));
-            let Some(LineSource { file, origin }) = line_source.as_ref().filter(|_| is_same_product) else { continue };
+    ) -> Vec<(usize, u32)> {
+        let mut dropped_lines = Vec::new();
+        self.reports.retain_mut(|(report, line_source)| {
+            let is_same_product = product(report.format, &report.system) == product(format, section_title);
+            let Some(LineSource { file, origin }) = line_source.as_ref().filter(|_| is_same_product) else {
+                return true;
+            };
             let [first_author, last_author] = report.lines.map(|line| authors.author_of_line(file, origin, line));
-            let Some(node_name) = display_name(first_author).filter(|_| first_author == last_author) else { continue };
-            report.node.clone_from(node_name);
-            if let Some(subject) = display_name(authors.servers.server_name(&report.subject, report.time)) {
-                report.subject.clone_from(subject);
+            let Some(author) = first_author.filter(|_| first_author == last_author) else {
+                dropped_lines.push((report.count as usize, report.lines[0]));
+                return false;
+            };
+            if let Some(node_name) = display_name(author) {
+                report.node.clone_from(node_name);
+                if let Some(subject) = display_name(authors.servers.server_name(&report.subject, report.time)) {
+                    report.subject.clone_from(subject);
+                }
+                *line_source = None;
             }
-            *line_source = None;
-        }
+            true
+        });
+        dropped_lines
     }
 
     /// Creates the parts of a section for each system whose log has only problems and no Raft events, so that the

@@ -12,6 +12,7 @@ use crate::merge::merge;
 use crate::problem_reports::ProblemReports;
 use crate::process::{LocatedReading, Processes};
 use crate::readers::{Readers, Reading, recorded};
+use crate::recording::{Opening, is_recordable};
 use crate::split::{Record, Splitter};
 use crate::test_outcome::{EmptyRun, Ending, shortened};
 use crate::unwrap::{Unwrapped, Unwrapper, origin};
@@ -42,9 +43,13 @@ pub struct Importer {
     splitter: Splitter,
     problem_reports: ProblemReports,
     counts_before_run: LineCounts,
-    /// The number and text of the lines that look like the recorder's, but precede its first RPC in the current test
+    /// The number and text of the lines that may be the recorder's, but precede its first RPC in the current test
     /// run. They are read again if that RPC appears.
     preamble: Vec<(u32, String)>,
+    /// The opening of the run among all recordable lines, and among those with the recorder's layout.
+    openings: [Opening; 2],
+    /// Whether the current recording still has the recorder's layout, which the program's own lines then lack.
+    has_recorder_layout: bool,
     has_patterns: bool,
     import: Import,
     /// The number of the current line, counted across all files.
@@ -70,6 +75,8 @@ impl Importer {
             problem_reports: ProblemReports::default(),
             counts_before_run: LineCounts::default(),
             preamble: Vec::new(),
+            openings: Default::default(),
+            has_recorder_layout: false,
             has_patterns: !patterns.trim().is_empty(),
             import: Import::default(),
             line: 0,
@@ -156,6 +163,7 @@ impl Importer {
         let Import { understood, rejected, ref unread, .. } = self.import;
         self.counts_before_run = LineCounts { understood, rejected, unread: unread.len() };
         self.preamble.clear();
+        self.openings = Default::default();
     }
 
     /// Parses the events in a line. Once the recorder's first call appears in a test run, only its lines count, and the
@@ -163,23 +171,22 @@ impl Importer {
     fn read(&mut self, line_number: u32, text: &str) -> Result<Vec<Reading>, String> {
         let readings = self.readers.read(text);
         let first_reading = readings.iter().flatten().next();
-        let is_call = first_reading.is_some_and(|reading| reading.parsed_line.call.is_some());
         if !self.splitter.is_recording() {
-            let has_layout = first_reading.is_some_and(|reading| reading.format == Format::Lines)
-                && !self.has_patterns
-                && recorded::has_recorder_layout(text);
-            let is_fragment = || first_reading.is_none() && self.splitter.is_in_test() && recorded::is_fragment(text);
-            if has_layout && is_call && recorded::has_message_layout(text) && self.preamble.len() < PREAMBLE_MAX {
-                self.start_recording();
-            } else if (has_layout || is_fragment()) && self.preamble.len() < PREAMBLE_MAX {
-                self.preamble.push((line_number, text.to_owned()));
+            let recordable = first_reading.filter(|reading| is_recordable(reading) && !self.has_patterns);
+            let is_fragment = first_reading.is_none() && self.splitter.is_in_test() && recorded::is_fragment(text);
+            if self.preamble.len() < PREAMBLE_MAX {
+                if recordable.is_some_and(|reading| self.opens_recording(reading, text)) {
+                    self.start_recording();
+                } else if recordable.is_some() || is_fragment {
+                    self.preamble.push((line_number, text.to_owned()));
+                }
             }
             if readings.is_err() {
                 self.splitter.record_lost_line(line_number);
             }
             return readings;
         }
-        if is_call || first_reading.is_some() && recorded::has_recorder_layout(text) {
+        if first_reading.is_some_and(|reading| self.is_from_recorder(reading, text)) {
             return readings;
         }
         // An unreadable piece of a recorder line means that an event is lost. Anything else is the program's own
@@ -189,6 +196,19 @@ impl Importer {
             return readings;
         }
         Ok(Vec::new())
+    }
+
+    /// Whether a recordable line is the first request of a recording.
+    fn opens_recording(&mut self, reading: &Reading, text: &str) -> bool {
+        let [in_any_layout, in_recorder_layout] = &mut self.openings;
+        self.has_recorder_layout = recorded::has_recorder_layout(text) && in_recorder_layout.is_completed_by(reading);
+        self.has_recorder_layout || in_any_layout.is_completed_by(reading)
+    }
+
+    /// Whether a line within a recording is part of it, and not the program's own output.
+    fn is_from_recorder(&self, reading: &Reading, text: &str) -> bool {
+        is_recordable(reading)
+            && (reading.parsed_line.call.is_some() || !self.has_recorder_layout || recorded::has_recorder_layout(text))
     }
 
     /// Reads the current run again, without the program's own lines.
@@ -203,8 +223,10 @@ impl Importer {
             let locate = |reading| LocatedReading::intact(line, "", reading);
             match self.readers.read(&text) {
                 Ok(readings) if !readings.is_empty() => {
-                    self.ready_readings.extend(readings.into_iter().map(locate));
-                    self.import.understood += 1;
+                    if self.is_from_recorder(&readings[0], &text) {
+                        self.ready_readings.extend(readings.into_iter().map(locate));
+                        self.import.understood += 1;
+                    }
                 }
                 _ => self.splitter.record_lost_line(line),
             }
@@ -293,7 +315,7 @@ impl Importer {
     /// Merges the files. The result has at least one section.
     ///
     /// # Errors
-    /// [`ReadError`] if no line was understood, or a group has too many nodes.
+    /// [`ReadError`] if no line was understood, a group has too many nodes, or the lines of several servers are mixed.
     pub fn finish(mut self) -> Result<Import, ReadError> {
         let is_test_output = self.is_test_output();
         let mut import = self.import;
@@ -305,7 +327,11 @@ impl Importer {
             merge(section_parts, &mut import, &mut self.problem_reports)?;
         }
         // Without Raft events, no line names a server, and the problems of several would be added up.
-        import.has_mixed_servers |= import.sections.is_empty() && self.problem_reports.has_mixed_source();
+        if import.sections.is_empty()
+            && let Some(line) = self.problem_reports.first_mixed_line()
+        {
+            return Err(import.mixed_servers(line));
+        }
         for section_parts in self.problem_reports.missing_sections(&import)? {
             merge(section_parts, &mut import, &mut self.problem_reports)?;
         }

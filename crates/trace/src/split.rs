@@ -33,7 +33,7 @@ pub(crate) struct SectionPart {
     pub format: Format,
     /// The number of earlier runs with the same title in the file.
     repetition: usize,
-    is_test_output: bool,
+    pub is_test_output: bool,
     pub test_outcome: TestOutcome,
     /// Whether the [recorder](crate#terms) has printed its lines.
     pub is_recorded: bool,

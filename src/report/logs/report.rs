@@ -15,7 +15,8 @@ use crate::label;
 use crate::raft::ReplicaSet;
 use crate::text::capital;
 use crate::trace::{
-    Cause, Clock, Coverage, Election, Event, Import, Interval, Restart, Section, Trace, Verdict, listed_elections,
+    Cause, Clock, Coverage, Election, Event, Format, Import, Interval, Restart, Section, Trace, Verdict,
+    listed_elections,
 };
 use serde::Serialize;
 
@@ -215,7 +216,13 @@ pub fn unchecked(trace: &Trace, coverage: &Coverage, elections: &[Election]) -> 
         (!absent_nodes.is_empty())
             .then(|| ("nodes", label!("trace-unchecked-nodes", nodes = node_names(trace, absent_nodes)))),
         (unchecked_majority_count > 0).then(|| {
-            ("majority", label!("trace-unchecked-majority", count = unchecked_majority_count, total = won_count))
+            // Kafka logs its voters, but not the votes that a candidate receives.
+            let label_id = if trace.format == Format::Kafka {
+                "trace-unchecked-kafka-majority"
+            } else {
+                "trace-unchecked-majority"
+            };
+            ("majority", label!(label_id, count = unchecked_majority_count, total = won_count))
         }),
     ];
     let explain = |code: &'static str| (code, label!(&format!("trace-unchecked-{}", code.replace('_', "-"))));
@@ -265,7 +272,6 @@ pub fn summary(import: &Import) -> String {
             let first_location = import.locate(line);
             label!("trace-unattributed", count = count, place = place(first_location.file, first_location.line))
         }),
-        import.has_mixed_servers.then(|| label!("trace-mixed-servers")),
     ];
     let failures = import.empty_failures.iter().map(|run| {
         let message =

@@ -1,10 +1,9 @@
 //! Logs of real, correct clusters. `truth.txt` beside each lists the faults that were injected.
 
 use crate::seeds::seeds;
-use crate::trace::files::{Files, cluster, fault_lines, faults, import, path, replay_of, table, text, try_import};
+use crate::trace::files::{Files, cluster, fault_lines, faults, import, path, replay_of, table, try_import};
 use crate::trace::student::Cluster;
-use raftwerk::internal::page::PlaybackMsg;
-use raftwerk::internal::page::logs::{ImportedLogs, leadership_timeline, narration, plain, scene, state_table};
+use raftwerk::internal::page::logs::{leadership_timeline, narration, plain, scene, state_table};
 use raftwerk::internal::report::log_report;
 use raftwerk::raft::{ReplicaId, RoleKind};
 use raftwerk::sim::{Stream, scale};
@@ -156,23 +155,6 @@ fn the_cluster_view_shows_outages_and_nothing_false() {
     }
     let is_paired = |it: &&raftwerk::trace::MessageInFlight| matches!(&replay.trace.events[it.ends()].what, raftwerk::trace::EventKind::Receive(vote) if vote.from == it.message.from);
     assert!(replay.flying.iter().filter(|it| it.message.is_answer).filter(is_paired).count() >= 6);
-}
-
-#[test]
-fn every_moment_can_be_simulated() {
-    let extreme = "{\"node\":0,\"term\":4294967295,\"log\":[3,1,0,4294967295]}\n{\"node\":\"#0\",\"term\":0,\"vote\":0,\"last\":3}";
-    for log in CLUSTERS.map(joined).iter().map(String::as_str).chain([include_str!("../../trace/tikv.ndjson"), extreme])
-    {
-        let mut imported_logs = ImportedLogs::new(log).expect("a log");
-        for position in 0..=text(log).sections[0].trace.events.len() {
-            imported_logs.move_time(PlaybackMsg::GoToStep(position as u64));
-            assert!(imported_logs.take_over().unwrap_or_else(|error| panic!("at {position}: {error}")).is_some());
-        }
-    }
-    let mut imported_logs = ImportedLogs::new(&joined("etcd-json")).expect("a log");
-    imported_logs.move_time(PlaybackMsg::GoToStep(u64::MAX));
-    let session = imported_logs.take_over().expect("valid").expect("a run");
-    assert_eq!((session.run().names.join(" "), session.leader()), ("n1 n3 n4".into(), Some((ReplicaId(1), 7))));
 }
 
 /// Skews each clock, cuts each log at both ends, rotates it, drops files, and shuffles the rest.

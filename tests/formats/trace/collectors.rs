@@ -3,8 +3,9 @@
 use crate::seeds::sample;
 use crate::trace::files::{case, cluster, fault_lines, import, text, try_import};
 use crate::trace::hashicorp;
-use raftwerk::internal::report::{log_report as report, log_summary as summary};
+use raftwerk::internal::report::log_report as report;
 use raftwerk::trace::Import;
+use raftwerk::trace::ReadError;
 use regex::Regex;
 use serde_json::{Value, json};
 
@@ -124,7 +125,7 @@ fn every_export_gives_the_elections_and_causes_of_the_original_files() {
         for (layout, export) in exports(&entries(name)) {
             let import = text(export);
             assert_eq!((outcome(&import), fault_lines(&import)), (expected.clone(), vec![]), "{name}, {layout}");
-            assert!(import.unattributed.is_none() && !import.has_mixed_servers, "{name}, {layout}");
+            assert!(import.unattributed.is_none(), "{name}, {layout}");
         }
     }
 }
@@ -158,12 +159,11 @@ fn fields_that_a_collector_has_parsed_are_read_with_their_host() {
 }
 
 #[test]
-fn lines_without_a_known_source_cause_a_warning() {
-    let warning = |name| {
-        summary(&text(entries(name).iter().map(|it| format!("<{}> {}\n", it.host, it.line)).collect::<String>()))
-    };
-    assert!(warning("nomad-text").contains("Raft lines were left out because the node is unknown (first: Line "));
-    assert!(warning("vault-json").contains("The lines of several servers seem to be mixed"));
+fn interleaved_lines_without_a_known_source_are_refused() {
+    for name in ["nomad-text", "vault-json"] {
+        let log: String = entries(name).iter().map(|it| format!("<{}> {}\n", it.host, it.line)).collect();
+        assert!(matches!(try_import(&[("", log)], ""), Err(ReadError::MixedServers { .. })), "{name}");
+    }
 }
 
 #[test]

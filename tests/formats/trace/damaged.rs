@@ -13,7 +13,7 @@ const FIELDS: [&str; 14] = [
     "time", "node", "event", "cut", "type", "id", "to", "from", "term", "index", "log_term", "entries", "commit", "ok",
 ];
 
-const OWN_OUTPUT: [&str; 10] = [
+const OWN_OUTPUT: [&str; 11] = [
     "Test: disconnecting node 2",
     "2026/01/01 10:00:00 node 1 is leader in term 7",
     r#"{"time":"2026-01-01T10:00:00Z","level":"INFO","msg":"tick","node":2,"term":0}"#,
@@ -21,6 +21,7 @@ const OWN_OUTPUT: [&str; 10] = [
     r#"{"node":"S1","role":"leader","term":1,"group":7}"#,
     r#"{"node":1,"role":2}"#,
     r#"{"node":1,"event":"start"}"#,
+    r#"{"time":1.5,"node":7,"event":"start"}"#,
     r#"{"node":1,"event":"send","message":{"type":"vote_answer","to":2,"term":1,"ok":true}}"#,
     "raft2026/01/01 10:00:00 INFO: 1 became leader at term 2",
     "    raft_test.go:31: waiting",
@@ -133,7 +134,7 @@ fn other_output_changes_nothing_unless_it_splits_a_line() {
         let rows: Vec<_> = report.elections.iter().map(|row| row.cells.clone()).collect();
         (unchecked(&report), rows, report.nodes, report.test, report.notes)
     };
-    for mut case in cases() {
+    for mut case in cases().filter(|case| case.ids == Ids::Lines) {
         let mut mixed = OWN_OUTPUT.map(str::to_owned).to_vec();
         for line in case.lines.clone() {
             mixed.extend(OWN_OUTPUT.get(case.below(100)).map(|&own| own.to_owned()));

@@ -38,7 +38,7 @@ fn three_healthy_servers_are_three_nodes_in_one_section_without_warnings() {
         let sections: Vec<_> = report(&import).iter().map(|it| (it.nodes.len(), it.faults.len())).collect();
         assert_eq!(sections, [(3, 0)], "{name}");
         assert_eq!(report(&import)[0].hints, [], "{name}");
-        assert!(import.unattributed.is_none() && !import.has_mixed_servers, "{name}: {}", summary(&import));
+        assert!(import.unattributed.is_none(), "{name}: {}", summary(&import));
     }
 }
 

@@ -20,6 +20,7 @@ mod recorded;
 mod recording;
 mod script;
 mod servers;
+mod simulated;
 mod student;
 mod test_output;
 

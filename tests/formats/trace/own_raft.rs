@@ -186,3 +186,57 @@ fn a_reply_that_may_be_missing_does_not_excuse_committing_up_to_an_earlier_terms
     let faults = reports("commits-old-term.log.gz").remove(0).faults;
     assert_eq!(faults.iter().map(|it| (it.code, it.at.line)).collect::<Vec<_>>(), [("commit_old_term", 414)]);
 }
+
+/// The same trace with other forms of its times, and with its keys in another order.
+fn rewritten(log: &str) -> [String; 5] {
+    let time = regex::Regex::new(r#""time":(\d+)\.(\d+)"#).unwrap();
+    let sort_keys = |line: &str| {
+        let Ok(mut value) = serde_json::from_str::<Value>(line) else { return format!("{line}\n") };
+        value.sort_all_objects();
+        format!("{value}\n")
+    };
+    [
+        time.replace_all(log, r#""time":$1.${2}00"#).into_owned(),
+        time.replace_all(log, r#""time":"$1.$2""#).into_owned(),
+        time.replace_all(log, |it: &regex::Captures<'_>| format!(r#""time":{}"#, it[0][7..].parse::<f64>().unwrap()))
+            .into_owned(),
+        log.replace("\":", "\": "),
+        log.lines().map(sort_keys).collect(),
+    ]
+}
+
+#[test]
+fn the_verdict_does_not_depend_on_how_times_and_keys_are_written() {
+    let grant = |id| {
+        format!(
+            r#"{{"time":0.{id}000,"node":1,"event":"send","message":{{"type":"vote_answer","id":{id},"to":{id}0,"term":4,"ok":true}}}}"#
+        )
+    };
+    let leader = |node| format!(r#"{{"time":0.5000,"node":{node},"role":"leader","term":7}}"#);
+    let request = r#"{"time":0.0000,"node":1,"event":"send","message":{"type":"vote","id":1,"to":2,"term":1}}"#;
+    let file = |name| std::fs::read_to_string(path(name)).unwrap();
+    let recording = include_str!("../../../docs/tutorials/run.log");
+    for (log, first_code) in [
+        ([grant(1), grant(2)].join("\n"), Some("two_votes")),
+        ([request.to_owned(), leader(1).replace("0.5000", "0.5"), leader(2)].join("\n"), Some("two_leaders")),
+        (recording.to_owned(), Some("two_votes")),
+        // The program's own lines are ignored.
+        (
+            file("own-raft/early-heartbeat.log").replacen("--- ", &format!("{}\n{}\n--- ", leader(1), leader(2)), 1),
+            None,
+        ),
+        (file("own-raft/late-line.log"), None),
+        (file("endings/vote-withheld.log"), None),
+        (file("endings/nobody-campaigns.log"), None),
+    ] {
+        let verdict = |log: &str| -> Vec<_> {
+            let sections = report(&text(log)).into_iter();
+            sections.map(|it| (it.faults, it.hints, it.elections, it.unchecked, it.notes)).collect()
+        };
+        let expected = verdict(&log);
+        assert_eq!(expected[0].0.first().map(|fault| fault.code), first_code, "{log:.300}");
+        for other_form in rewritten(&log) {
+            assert_eq!(verdict(&other_form), expected, "{other_form:.300}");
+        }
+    }
+}

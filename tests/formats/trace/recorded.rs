@@ -56,6 +56,27 @@ fn a_correct_raft_gives_no_finding_despite_overlapping_handlers_late_sends_and_c
 }
 
 #[test]
+fn votes_that_may_be_pre_votes_are_not_checked() {
+    let vote = regex::Regex::new(r#""type":"(?:pre_)?(vote\w*)",(.*)"#).unwrap();
+    let value = regex::Regex::new(r#""(?:term|index|log_term|ok)":\w+"#).unwrap();
+    let mut runs_with_pre_votes = 0;
+    for seed in 0..12 {
+        let mut lines = Recording::new(seed, "", STEPS).lines(true);
+        if !lines.iter().any(|(_, line)| line.contains("pre_vote")) {
+            continue;
+        }
+        runs_with_pre_votes += 1;
+        for (_, line) in lines.iter_mut().filter(|(_, line)| vote.is_match(line)) {
+            *line = value.replace_all(&vote.replace(line, r#""type":"$1",$2"#), r#""omitted":0"#).into_owned();
+        }
+        let report = check(&lines);
+        assert_clean(&report, &format!("seed {seed}"));
+        assert!(report.unchecked.iter().any(|it| it.code == "one_vote"), "seed {seed}");
+    }
+    assert!(runs_with_pre_votes > 0);
+}
+
+#[test]
 fn safe_variants_give_no_finding() {
     // The recordings have a fixed membership.
     let is_safe = |&&variant: &&Variant| variant.impact() != Impact::Unsafe || variant == Variant::CommitIfOnAll;

@@ -75,6 +75,27 @@ func TestHeartbeatsAndPreVotes(t *testing.T) {
 		"0,send,append,id:16,to:1,term:1,entries:[]", "1,send,append_answer,id:16,to:0,term:1,ok:true")
 }
 
+func TestAVoteWithAnUnknownFieldMayBeAPreVote(t *testing.T) {
+	type numbered struct{ Term, LastLogIndex, LastLogTerm, Phase int }
+	type named struct {
+		Term, LastLogIndex, LastLogTerm int
+		Phase                           string
+	}
+	for _, args := range []interface{}{numbered{Term: 1, Phase: 1}, numbered{Term: 1}, named{Term: 1, Phase: "pre"}} {
+		b := newBench(t, false, "")
+		b.call(0, 1, "RequestVote", args, voteReply{1, true})
+		b.expect(sends, "note: the contents of calls to RequestVote are left out, because the unknown fields Phase…",
+			"0,send,vote,id:4,to:1", "1,send,vote_answer,id:4,to:0")
+	}
+
+	for names, kind := range map[string]string{"Phase=pre_vote": "pre_vote", "Phase=ignore": "vote"} {
+		b := newBench(t, false, names)
+		b.call(0, 1, "RequestVote", numbered{Term: 1, Phase: 1}, voteReply{})
+		b.call(0, 1, "RequestVote", numbered{Term: 1}, voteReply{})
+		b.expect(requests, "0,send,"+kind+",id:4,to:1,term:1…", "0,send,vote,id:8,to:1,term:1…")
+	}
+}
+
 func TestUnmatchedFieldsAreNamedOnceAndOverridden(t *testing.T) {
 	type odd struct{ Epoch int }
 	args := struct {

@@ -39,16 +39,11 @@ struct Message {
     ok: Option<bool>,
 }
 
-/// Whether a line has the recorder's layout, `{"time":0.1234,"node":1,…`, with exactly four decimals. That
-/// distinguishes it from the tested program's own output.
+/// Whether a line begins as the recorder's do: `{"time":0.1234,"node":1,…`, with exactly four decimals. Any program can
+/// print that, so it only tells the two apart [within a recording](crate::recording).
 pub(crate) fn has_recorder_layout(text: &str) -> bool {
     static LAYOUT: LazyRegex = LazyRegex::new(r#"\{"time":\d+\.\d{4},"node":\d"#);
     LAYOUT.is_match(text)
-}
-
-/// Whether a line has a message whose fields begin in the recorder's order.
-pub(crate) fn has_message_layout(text: &str) -> bool {
-    text.contains(r#"","message":{"type":""#)
 }
 
 /// Whether a line that could not be parsed looks like a piece of a recorder line, so that an event may be lost.

@@ -9,6 +9,7 @@ use crate::app::common::model::log_import::{Imported, LogRequest};
 use crate::app::panels::state_editor::model::form::EditorMsg;
 use crate::app::panels::state_editor::model::paste::is_link_or_file;
 use crate::app::panels::state_editor::model::update::StateEditorMsg;
+use crate::app::places::check_logs::model::simulate::{Remark, Simulation};
 use crate::app::places::check_logs::model::state::{CheckLogsMsg, ImportedLogs};
 use crate::app::places::check_logs::model::update::fatal_error_message;
 use crate::app::stage::playback::model::player::PlaybackState;
@@ -130,7 +131,10 @@ impl Page {
         self.notice = fatal_error.map(|reason| Notice::Failed(Failure::Import(reason)));
         if self.notice.is_none() {
             environment.import_logs(LogRequest::Retain);
-            self.show_log(Box::new(ImportedLogs::from_import(import_result, text)), environment);
+            let mut imported_logs = Box::new(ImportedLogs::from_import(import_result, text));
+            imported_logs.offer_patterns(self.log_input.patterns(environment), environment);
+            self.show_log(imported_logs, environment);
+            self.log_input.pasted_lines.clear();
             self.playback = PlaybackState::default();
             self.protocol_view.reset();
         }
@@ -140,7 +144,12 @@ impl Page {
         if matches!(msg, CheckLogsMsg::Imported(_) | CheckLogsMsg::Reread(_) | CheckLogsMsg::Failed) {
             self.import_percent = None;
         }
+        if let CheckLogsMsg::Patterns(patterns) = &msg {
+            self.log_input.save_patterns(patterns, environment);
+        }
         match (msg, &mut self.imported_logs) {
+            (CheckLogsMsg::Paste(text), _) => self.log_input.pasted_lines = text,
+            (CheckLogsMsg::CheckPasted, _) => self.import_text(&self.log_input.pasted_lines.clone(), environment),
             (CheckLogsMsg::Progress(percent), _) => self.import_percent = Some(percent),
             (CheckLogsMsg::OpenUndecodable(text), _) => self.open_undecodable(&text, environment),
             (CheckLogsMsg::Cancel, _) => self.cancel_import(environment),
@@ -151,9 +160,10 @@ impl Page {
             (_, None) => {}
             // Continue in the simulator from the state that the logged cluster has reached.
             (CheckLogsMsg::TakeOver, Some(imported_logs)) => match imported_logs.take_over() {
-                Ok(Some(session)) => {
+                Ok(Some(Simulation { session, remarks })) => {
                     self.clear_stage(environment);
                     self.runs.begin(session, environment);
+                    self.simulated_log = Some((self.runs.generation(), remarks));
                     self.notice = self.runs.warning().or(Some(Notice::Replaced));
                 }
                 Ok(None) => {}
@@ -169,6 +179,14 @@ impl Page {
                 self.view_state.is_protocol_view |= matches!(msg, CheckLogsMsg::Seek(1..));
                 imported_logs.update(msg, environment);
             }
+        }
+    }
+
+    /// How the run on screen relates to the logs from which it was started. Empty for any other run.
+    pub(crate) fn remarks_on_simulated_log(&self) -> &[Remark] {
+        match &self.simulated_log {
+            Some((generation, remarks)) if *generation == self.runs.generation() => remarks,
+            _ => &[],
         }
     }
 

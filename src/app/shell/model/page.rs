@@ -14,6 +14,8 @@ use crate::app::panels::share::model::video::Recording;
 use crate::app::panels::state_editor::model::form::Editor;
 use crate::app::panels::state_editor::model::state::StateEditor;
 use crate::app::panels::walkthrough::model::editor::Author;
+use crate::app::places::check_logs::model::input::LogInput;
+use crate::app::places::check_logs::model::simulate::Remark;
 use crate::app::places::check_logs::model::state::ImportedLogs;
 use crate::app::places::lessons::model::tracker::LessonTracker;
 use crate::app::places::what_if::model::find_violation::ViolationSearch;
@@ -64,6 +66,10 @@ pub struct Page {
     pub violation_search: ViolationSearch,
     /// The imported log, which hides the run while it is open.
     pub imported_logs: Option<Box<ImportedLogs>>,
+    /// What the user has typed or pasted in *Check logs*.
+    pub(crate) log_input: LogInput,
+    /// The generation of the run that *Simulate from here* has started, and the remarks on it.
+    pub(super) simulated_log: Option<((u64, bool), Vec<Remark>)>,
     /// The progress of a log import.
     pub import_percent: Option<u8>,
     /// The run that is shown side by side.
@@ -105,6 +111,8 @@ impl Page {
             lesson_player: LessonPlayer::default(),
             violation_search: ViolationSearch::default(),
             imported_logs: None,
+            log_input: LogInput::default(),
+            simulated_log: None,
             import_percent: None,
             compared_run: None,
             schedule_at_us: None,

@@ -18,6 +18,7 @@ use crate::app::panels::{
 };
 use crate::app::places::assignments::model::challenges::claim_for_lesson;
 use crate::app::places::assignments::ui::challenge::student_question;
+use crate::app::places::check_logs::ui::sidebar::simulation_remarks;
 use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::model::page::Page;
 use crate::app::stage::callout;
@@ -238,6 +239,7 @@ pub fn sidebar(
                     if let Some((card, context)) = inspection.zip(callbacks.panel_context(page)) {
                         { with_form(page, callbacks, inspector::ui::card::inspector(card, &context)) }
                     }
+                    { simulation_remarks(page.remarks_on_simulated_log()) }
                     { notice }
                     { step_list }
                 </section>

@@ -1,6 +1,6 @@
 //! Small logs, each with one kind of outage.
 
-use crate::trace::files::{fault_lines, import, path, replay_of, table, text};
+use crate::trace::files::{case, fault_lines, import, path, replay_of, table, text};
 use raftwerk::internal::page::logs::leadership_timeline;
 use raftwerk::internal::report::ElectionRow;
 use raftwerk::internal::report::log_report as report;
@@ -302,4 +302,22 @@ fn a_kafka_3_candidate_that_reaches_no_voter_has_no_quorum() {
     ];
     let row = last_row(&lines.map(|line| format!("[2025-06-02 08:00:{line}\n")).concat());
     assert!(row.cause == "no_quorum" && row.cause_text.ends_with("without node 2, node 3"), "{row:?}");
+}
+
+#[test]
+fn a_campaign_that_follows_timeout_now_is_a_transfer_and_no_timeout() {
+    let tikv = case("tikv-transfer.log");
+    let etcd = [
+        "b [term 4] received MsgTimeoutNow from a and starts an election to get leadership",
+        "b is starting a new election at term 4",
+        "b became candidate at term 5",
+        "b became leader at term 5",
+    ];
+    let etcd = etcd.map(|statement| format!("2025-06-03 14:20:10.200000 I | raft: {statement}\n")).concat();
+    let cause = |log: &str| report(&text(log))[0].elections[0].cause;
+    for log in [tikv, etcd] {
+        assert_eq!(cause(&log), "transfer", "{log}");
+        // The node ignored a request that came five seconds earlier.
+        assert_eq!(cause(&log.replacen("14:20:10", "14:20:05", 1)), "timeout", "{log}");
+    }
 }

@@ -3,7 +3,7 @@
 //! The logs consist of one [section](crate::trace::Section) for each test run or Raft group. For the selected one, the
 //! screen shows either the report or a replay of its events. A web worker reads the files.
 
-use super::simulate::simulate;
+use super::simulate::{Simulation, simulate};
 use crate::app::common::model::log_import::{Imported, LogRequest, may_be_log};
 use crate::app::places::check_logs::view::panels::{axis, state_table};
 use crate::app::places::check_logs::view::replay::leadership_timeline;
@@ -19,7 +19,6 @@ use crate::report::logs::hints::HintRow;
 use crate::report::logs::report::{self, ElectionRow};
 use crate::report::logs::summary::{describe_print_mistakes, headline, recorder_notes, test_advice, test_message};
 use crate::scenario::InputError;
-use crate::session::Session;
 use crate::trace::{Clock, Excerpts, Import, ReadError, Replay, Trace, Verdict, main_section};
 use std::rc::Rc;
 
@@ -45,6 +44,10 @@ pub enum CheckLogsMsg {
     Seek(usize),
     /// Reads the logs again with these patterns.
     Patterns(String),
+    /// Changes the text in the field for pasting.
+    Paste(String),
+    /// Imports the text in that field.
+    CheckPasted,
     /// Searches the lines for this text.
     Find(String),
     /// Starts a simulation from the current state.
@@ -87,6 +90,8 @@ pub struct ImportedLogs {
     section_index: usize,
     /// The patterns that parse free-form log lines.
     pub patterns: String,
+    /// Whether they are from an earlier import, and these logs were read without them.
+    pub are_patterns_unused: bool,
     /// Whether no line was understood without patterns.
     pub needs_patterns: bool,
     /// The search text.
@@ -127,6 +132,7 @@ impl ImportedLogs {
             is_test_output: false,
             section_index: 0,
             patterns: String::new(),
+            are_patterns_unused: false,
             needs_patterns: imported.import.is_err(),
             search_text: String::new(),
             replay: Err(ReadError::Nothing),
@@ -443,7 +449,7 @@ impl ImportedLogs {
     ///
     /// # Errors
     /// [`InputError`] if that state is not a valid cluster.
-    pub fn take_over(&self) -> Result<Option<Session>, InputError> {
+    pub fn take_over(&self) -> Result<Option<Simulation>, InputError> {
         self.replay.as_deref().ok().map(simulate).transpose()
     }
 }

@@ -16,7 +16,7 @@ pub fn pattern_form_message(error: &ReadError) -> Option<String> {
     match error {
         ReadError::Nothing => None,
         ReadError::NothingReadable { file } => Some(label!("trace-error-undecodable", file = file_label(file))),
-        _ => Some(error.to_string()),
+        _ => fatal_error_message(error).or_else(|| Some(error.to_string())),
     }
 }
 
@@ -28,6 +28,9 @@ pub fn fatal_error_message(error: &ReadError) -> Option<String> {
         | ReadError::Pattern { .. }
         | ReadError::Rejected { .. } => return None,
         ReadError::TooManyNodes => return Some(label!("trace-error-nodes", max = REPLICAS_MAX)),
+        ReadError::MixedServers { file, line } => {
+            return Some(label!("trace-error-mixed", file = file_label(file), line = *line));
+        }
         ReadError::File { name: file_name, problem } => (file_name, problem),
     };
     let file_label = file_label(file_name);
@@ -51,12 +54,25 @@ pub fn fatal_error_message(error: &ReadError) -> Option<String> {
 }
 
 impl ImportedLogs {
+    /// Fills in the patterns of an earlier import. They are applied at once only if the logs cannot be read without
+    /// them, because patterns change how a known format is read.
+    pub(crate) fn offer_patterns(&mut self, patterns: String, environment: &mut dyn PageEnvironment) {
+        if patterns.is_empty() {
+            return;
+        }
+        if self.needs_patterns {
+            self.update(CheckLogsMsg::Patterns(patterns), environment);
+        } else {
+            (self.patterns, self.are_patterns_unused) = (patterns, true);
+        }
+    }
+
     /// Applies a message. Those that open or close the logs are ignored here, because the shell handles them.
     pub(crate) fn update(&mut self, msg: CheckLogsMsg, environment: &mut dyn PageEnvironment) {
         match msg {
             CheckLogsMsg::Reread(imported) => self.load(*imported),
             CheckLogsMsg::Patterns(patterns) => {
-                self.patterns = patterns;
+                (self.patterns, self.are_patterns_unused) = (patterns, false);
                 if let Some(imported) = environment.import_logs(self.reread_request()) {
                     self.load(imported);
                 }
@@ -67,6 +83,8 @@ impl ImportedLogs {
             CheckLogsMsg::FirstRow(row) => self.first_row = row,
             CheckLogsMsg::Find(text) => self.search_text = text,
             CheckLogsMsg::Progress(_)
+            | CheckLogsMsg::Paste(_)
+            | CheckLogsMsg::CheckPasted
             | CheckLogsMsg::Cancel
             | CheckLogsMsg::Failed
             | CheckLogsMsg::OpenUndecodable(_)

@@ -1,8 +1,10 @@
-//! The controls that several parts of the report on imported logs share.
+//! The controls that several parts of *Check logs* share.
 
 use crate::app::common::ui::button::{Button, ButtonKind};
 use crate::app::common::ui::controls::click_handler;
 use crate::app::places::check_logs::model::state::{CheckLogsMsg, ImportedLogs};
+use crate::label;
+use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
 pub type TraceCallback = Callback<CheckLogsMsg>;
@@ -26,5 +28,26 @@ pub fn quoted_line(
             }
             <code>{ imported_logs.line(line_number) }</code>
         </li>
+    }
+}
+
+/// A field for log lines. They can be pasted anywhere on the page, but a phone can paste only into a field.
+pub fn paste_field(text: &str, send: &TraceCallback) -> Html {
+    let on_input = send
+        .reform(|event: InputEvent| CheckLogsMsg::Paste(event.target_unchecked_into::<HtmlTextAreaElement>().value()));
+    html! {
+        <div class="log-paste">
+            <label class="field">
+                { label!("trace-paste") }
+                <textarea rows="3" spellcheck="false" autocomplete="off" value={text.to_owned()} oninput={on_input} />
+            </label>
+            if !text.trim().is_empty() {
+                <p class="do">
+                    <Button onclick={click_handler(CheckLogsMsg::CheckPasted, send)}>
+                        { label!("trace-check-pasted") }
+                    </Button>
+                </p>
+            }
+        </div>
     }
 }

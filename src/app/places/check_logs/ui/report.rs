@@ -1,6 +1,6 @@
 //! The report on imported logs: the verdict, elections, checks that could not be made, search and patterns.
 
-use super::controls::{TraceCallback, quoted_line};
+use super::controls::{TraceCallback, paste_field, quoted_line};
 use super::verdict::verdict;
 use crate::app::common::ui::bridge::Bridge;
 use crate::app::common::ui::button::{Button, ButtonKind};
@@ -187,6 +187,13 @@ fn pattern_editor(imported_logs: &ImportedLogs, send: &TraceCallback) -> Html {
                 { label!("trace-patterns") }
                 <textarea rows="4" spellcheck="false" value={imported_logs.patterns.clone()} oninput={on_edit} />
             </label>
+            if imported_logs.are_patterns_unused {
+                <p class="do">
+                    <Button onclick={click_handler(CheckLogsMsg::Patterns(imported_logs.patterns.clone()), send)}>
+                        { label!("trace-apply-patterns") }
+                    </Button>
+                </p>
+            }
             <p data-announce="true">{ error.unwrap_or_default() }</p>
             <p class="note">{ label!("trace-patterns-help") }</p>
         </div>
@@ -194,7 +201,7 @@ fn pattern_editor(imported_logs: &ImportedLogs, send: &TraceCallback) -> Html {
 }
 
 /// The whole report.
-pub fn report(imported_logs: &ImportedLogs, notice: Html, send: &TraceCallback) -> Html {
+pub fn report(imported_logs: &ImportedLogs, pasted_lines: &str, notice: Html, send: &TraceCallback) -> Html {
     let replay = imported_logs.replay.as_deref().ok();
     let headline = imported_logs.headline().unwrap_or_else(|| label!("trace-unknown-format"));
     html! {
@@ -239,6 +246,10 @@ pub fn report(imported_logs: &ImportedLogs, notice: Html, send: &TraceCallback) 
                     </details>
                 }
             </div>
+            <details>
+                <summary>{ label!("trace-paste-other") }</summary>
+                { paste_field(pasted_lines, send) }
+            </details>
             { notice }
         </section>
     }

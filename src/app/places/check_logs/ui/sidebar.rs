@@ -1,8 +1,9 @@
 //! The text beside the replay of an imported log: who leads, what the current event does, the rules that it violates,
-//! and its original line.
+//! and its original line. Also the remarks beside a simulation that was started from it.
 
 use crate::app::common::ui::button::{Button, ButtonKind};
 use crate::app::common::ui::controls::click_handler;
+use crate::app::places::check_logs::model::simulate::Remark;
 use crate::app::places::check_logs::model::state::{CheckLogsMsg, ImportedLogs};
 use crate::label;
 use crate::report::logs::names::plain;
@@ -44,5 +45,17 @@ pub fn replay_sidebar(
             }
             { notice }
         </section>
+    }
+}
+
+/// How a simulation differs from the replay from which it was started.
+pub fn simulation_remarks(remarks: &[Remark]) -> Html {
+    html! {
+        if !remarks.is_empty() {
+            <details class="log-remarks note" open=true>
+                <summary>{ label!("trace-simulated") }</summary>
+                <ul>{ for remarks.iter().map(|remark| html! { <li>{ remark.text() }</li> }) }</ul>
+            </details>
+        }
     }
 }

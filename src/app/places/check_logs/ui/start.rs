@@ -1,6 +1,7 @@
-//! The *Check logs* screen before any logs are imported. It offers a file chooser and an example, and lists the
-//! supported formats.
+//! The *Check logs* screen before any logs are imported. It offers a file chooser, a field for pasting and an
+//! example, and lists the supported formats.
 
+use super::controls::{TraceCallback, paste_field};
 use super::recorder;
 use crate::app::common::ui::bridge::Bridge;
 use crate::app::common::ui::button::{Button, ButtonKind};
@@ -10,7 +11,7 @@ use crate::app::stage::saved_runs::model::current::RunsMsg;
 use crate::label;
 use yew::prelude::*;
 
-pub fn screen(on_effect: &Callback<Effect>) -> Html {
+pub fn screen(pasted_lines: &str, send: &TraceCallback, on_effect: &Callback<Effect>) -> Html {
     // The example is opened like a text that the user has pasted.
     let open_example = on_effect.reform(|_| Effect::Runs(RunsMsg::OpenText(EXAMPLE.into())));
     let format_descriptions = [label!("trace-kind-systems"), label!("trace-kind-own"), label!("trace-kind-files")];
@@ -25,6 +26,7 @@ pub fn screen(on_effect: &Callback<Effect>) -> Html {
                     </Button>
                     <Button onclick={open_example}>{ label!("trace-example") }</Button>
                 </p>
+                { paste_field(pasted_lines, send) }
             </section>
             <section class="card">
                 <h2>{ label!("trace-supported") }</h2>

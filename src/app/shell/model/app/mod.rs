@@ -212,7 +212,10 @@ impl App {
     pub fn has_unsaved_work(&self) -> bool {
         // An embed must not keep the reader from leaving the page around it.
         let has_unsaved_run = self.history.has_address_bar() && self.page.runs.has_unsaved_work();
-        has_unsaved_run || self.page.has_unsaved_draft() || self.place_states.assignments.has_unsaved_work()
+        has_unsaved_run
+            || self.page.has_unsaved_draft()
+            || self.page.log_input.has_unsaved_patterns()
+            || self.place_states.assignments.has_unsaved_work()
     }
 
     fn send_to_page(&mut self, msg: impl Into<PageMsg>) {

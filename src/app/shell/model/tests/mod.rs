@@ -14,6 +14,7 @@ mod faulty_runs;
 mod figures;
 mod first_practice;
 mod forms;
+mod imported_logs;
 mod inspector;
 mod kraft_reasons;
 mod lecture_editor;

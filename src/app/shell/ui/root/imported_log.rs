@@ -15,10 +15,11 @@ impl Root {
         let notice = self.callbacks.notice(self.app.page());
         // Show the report if the user has asked for it, or if the logs could not be read.
         let (Ok(replay), false) = (&imported_logs.replay, imported_logs.shows_report) else {
+            let pasted_lines = &self.app.page().log_input.pasted_lines;
             return html! {
                 <main key={language().code()} class="screen log-report">
                     { self.header() }
-                    <div class="screen-body" key="report">{ report::report(imported_logs, notice, &on_log_msg) }</div>
+                    <div class="screen-body" key="report">{ report::report(imported_logs, pasted_lines, notice, &on_log_msg) }</div>
                 </main>
             };
         };

@@ -211,7 +211,10 @@ impl Root {
                 ("welcome", html! { <Welcome {has_reduced_motion} {on_sandbox} {on_election} /> })
             }
             Screen::Help => ("sectioned", help_page(page.view_state.searched_term_index)),
-            Screen::CheckLogs => ("log-start", check_logs::ui::start::screen(&callbacks.effect)),
+            Screen::CheckLogs => {
+                let send = callbacks.page.reform(PageMsg::CheckLogs);
+                ("log-start", check_logs::ui::start::screen(&page.log_input.pasted_lines, &send, &callbacks.effect))
+            }
             Screen::WhatIf => {
                 let (context, send) = (callbacks.panel_context(page)?, callbacks.page.reform(PageMsg::WhatIf));
                 let on_search = callbacks.page.reform(PageMsg::FindViolation);

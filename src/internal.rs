@@ -61,6 +61,7 @@ pub mod page {
     pub use crate::app::stage::node_table::view::columns::{Logs, SlotState};
     pub use crate::app::stage::node_table::view::entries::RunLogs;
     pub use crate::app::stage::playback::model::bulk::Bulk;
+    pub use crate::app::stage::playback::model::player::PlaybackMsg;
     pub use crate::app::stage::saved_runs::model::store::backup;
     pub use crate::app::stage::steps::view::list::{ListedStep, StepFilter, listed_steps};
     pub use crate::app::stage::steps::view::moves::{NamedMoves, with_moves};

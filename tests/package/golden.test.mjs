@@ -22,7 +22,10 @@ const HEALTH_CHECKS = [
   "judgeTrace of etcd.others was 407, is 397",
 ];
 
-/** Results that a later release changed on purpose. */
+/** Since 2.0, a scenario with only settings is a new run, and gets the current behaviour. */
+const NEW_RUN = "default scenario.behaviour was 1, is 3";
+
+/** Other results that a later release changed on purpose. */
 const KNOWN_DIFFERENCES = {
   "package-1.0.jsonl": [
     // The key is now "entries and responses".
@@ -68,7 +71,7 @@ const files = recordings("package-");
 for (const file of files) {
   test(`results match ${file}`, () => {
     const found = readRecording(file).flatMap(([name, recorded]) => differences(recorded, actual[name], name));
-    assert.deepEqual(found, KNOWN_DIFFERENCES[file] ?? []);
+    assert.deepEqual(found.filter((difference) => difference !== NEW_RUN), KNOWN_DIFFERENCES[file] ?? []);
   });
 }
 

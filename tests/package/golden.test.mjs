@@ -30,6 +30,7 @@ const KNOWN_DIFFERENCES = {
   "package-1.0.jsonl": [
     // The key is now "entries and responses".
     "classic costs.0.sent.entries and answers was 20, is undefined",
+    "classic costs.1.sent.entries and answers was 10, is undefined",
     // Since 1.1, more kinds of etcd lines are read, and nodes have their member names.
     "judgeTrace of etcd.events was 91, is 292",
     'judgeTrace of etcd.nodes.0 was "42787eb1e6f85a58", is "n1"',

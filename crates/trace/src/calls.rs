@@ -72,14 +72,16 @@ const TEARDOWN_US: u64 = 250_000;
 
 /// The events that send a request with an id, in order.
 fn numbered_requests<'a>(events: &'a [Event], tags: &'a [TaggedLine]) -> impl Iterator<Item = NumberedRequest> + 'a {
-    let (mut tags, mut event_count) = (tags.iter().peekable(), 0);
+    let (mut tags, mut event_count, mut follows_stop) = (tags.iter().peekable(), 0, false);
     (0..).zip(events).filter_map(move |(position, event)| {
         event_count += u32::from(event.what != EventKind::State);
+        follows_stop |= event.what == EventKind::Stop;
         let (_, tag) = tags.next_if(|&&(tagged_position, _)| tagged_position == position)?;
         (stage_and_message(event)?.0 == CallStage::Request).then_some(NumberedRequest {
             id: tag.id,
             event_count,
             line: event.line,
+            follows_stop,
         })
     })
 }
@@ -126,10 +128,12 @@ fn ids_identify_calls<'a>(events: &[Event], calls: impl Iterator<Item = &'a [Tag
     unique_requests >= 9 * ambiguous_requests && linked_responses >= 9 * orphan_responses
 }
 
-/// Whether a few calls lack a line between their request and their last line, although nine in ten have them all.
-fn has_lost_stages<'a>(events: &[Event], calls: impl Iterator<Item = &'a [TaggedLine]>) -> bool {
+/// Whether calls lack a line before their last one. A program may never print some stages, so that counts only if nine
+/// in ten calls have them all, or if ids are skipped too.
+fn has_lost_stages<'a>(events: &[Event], calls: impl Iterator<Item = &'a [TaggedLine]>, numbering: Numbering) -> bool {
     let (mut whole_count, mut damaged_count) = (0, 0);
-    for call_lines in calls.filter(|call_lines| stage_of(events, call_lines[0]) == CallStage::Request) {
+    // The first calls may have begun before the log.
+    for call_lines in calls.skip_while(|call_lines| stage_of(events, call_lines[0]) != CallStage::Request) {
         // A call that reaches its third stage, for example, must have three lines.
         match stage_of(events, call_lines[call_lines.len() - 1]) {
             CallStage::Request => {}
@@ -137,7 +141,7 @@ fn has_lost_stages<'a>(events: &[Event], calls: impl Iterator<Item = &'a [Tagged
             _ => damaged_count += 1,
         }
     }
-    damaged_count > 0 && whole_count >= 9 * damaged_count
+    damaged_count > 0 && (whole_count >= 9 * damaged_count || numbering.has_excused_skips && whole_count > 0)
 }
 
 /// Moves `numbering.missing_from` back if a call shows that the log has lost a line.
@@ -202,7 +206,7 @@ impl Calls {
         if !is_from_recorder && !ids_identify_calls(events, calls()) {
             return Self::default();
         }
-        if !numbering.counts_lines && has_lost_stages(events, calls()) {
+        if !numbering.counts_lines && has_lost_stages(events, calls(), numbering) {
             numbering.missing_from = Some(0);
         }
         let mut links = vec![CallLink::default(); events.len()];

@@ -16,6 +16,8 @@ pub(crate) struct NumberedRequest {
     /// The number of messages, starts and stops up to and including this one.
     pub event_count: u32,
     pub line: u32,
+    /// Whether a node has stopped before it. A killed node may use up ids without printing them.
+    pub follows_stop: bool,
 }
 
 /// Which kind of counter the ids follow, and which lines they show to be missing.
@@ -25,12 +27,15 @@ pub(crate) struct Numbering {
     pub counts_lines: bool,
     /// Whether lines are missing before the first request.
     pub lacks_start: bool,
+    /// Whether a counter of calls skips ids, but only after a node has stopped.
+    pub has_excused_skips: bool,
     /// The first line from which lines may be missing. It is 0 if they may be missing anywhere.
     pub missing_from: Option<u32>,
 }
 
 impl Numbering {
-    const UNKNOWN: Self = Self { counts_lines: false, lacks_start: false, missing_from: None };
+    const UNKNOWN: Self =
+        Self { counts_lines: false, lacks_start: false, has_excused_skips: false, missing_from: None };
 
     /// Compares the increase between successive ids with both kinds of counter. Unless the recorder has printed them
     /// (`is_from_recorder`), the ids are treated as a counter only if most of them follow one.
@@ -40,6 +45,7 @@ impl Numbering {
         };
         let (mut previous_request, mut first_gap_line, mut skips_calls) = (first_request, None, false);
         let (mut line_counter_matches, mut call_counter_matches, mut pair_count) = (0, 0, 0);
+        let mut has_excused_skips = false;
         for request in requests {
             let Some(id_increase) = request.id.checked_sub(previous_request.id).filter(|&id_increase| id_increase > 0)
             else {
@@ -47,7 +53,8 @@ impl Numbering {
             };
             let counts_lines = id_increase == request.event_count - previous_request.event_count;
             first_gap_line = first_gap_line.or((!counts_lines).then_some(previous_request.line + 1));
-            skips_calls |= id_increase > 1;
+            skips_calls |= id_increase > 1 && !request.follows_stop;
+            has_excused_skips |= id_increase > 1 && request.follows_stop;
             line_counter_matches += u64::from(counts_lines);
             call_counter_matches += u64::from(id_increase == 1);
             (previous_request, pair_count) = (request, pair_count + 1);
@@ -58,7 +65,9 @@ impl Numbering {
         match first_gap_line {
             // At most half of the successive pairs fit either counter, so the ids are something else.
             _ if !is_from_recorder && 2 * line_counter_matches.max(call_counter_matches) <= pair_count => Self::UNKNOWN,
-            _ if counts_calls && !skips_calls => Self { lacks_start: first_request.id > 1, ..Self::UNKNOWN },
+            _ if counts_calls && !skips_calls => {
+                Self { lacks_start: first_request.id > 1, has_excused_skips, ..Self::UNKNOWN }
+            }
             None if !counts_calls => Self { counts_lines: true, lacks_start: !has_all_earlier_lines, ..Self::UNKNOWN },
             Some(_) if !counts_calls && has_all_earlier_lines => {
                 Self { counts_lines: true, missing_from: first_gap_line, ..Self::UNKNOWN }

@@ -65,6 +65,19 @@ fn unchecked(report: &SectionReport) -> Vec<&'static str> {
     report.unchecked.iter().map(|it| it.code).collect()
 }
 
+/// Whether whole calls are removed after a stop. If ids count calls, a killed node that uses up ids leaves the same gap.
+fn looks_like_killed_node(lines: &[String], is_removed: &dyn Fn(usize) -> bool) -> bool {
+    let call_id = |place: usize| lines[place].split_once("\"id\":").and_then(|(_, rest)| rest.split([',', '}']).next());
+    let removed: Vec<usize> = (0..lines.len()).filter(|&place| is_removed(place)).collect();
+    let is_continued = |&place: &usize| {
+        call_id(place).is_some() && (place..lines.len()).any(|it| !is_removed(it) && call_id(it) == call_id(place))
+    };
+    let follows_stop = |&first: &usize| lines[..first].iter().any(|line| line.contains("\"stop\""));
+    removed.first().is_some_and(follows_stop)
+        && removed.iter().any(|&place| call_id(place).is_some())
+        && !removed.iter().any(is_continued)
+}
+
 #[test]
 fn removed_lines_give_no_violation_and_are_reported() {
     for mut case in cases() {
@@ -85,6 +98,9 @@ fn removed_lines_give_no_violation_and_are_reported() {
         ];
         for (damage, is_removed) in selections {
             let kept: Vec<_> = (0..all.len()).filter(|&it| !is_removed(it)).map(|it| all[it].clone()).collect();
+            if case.ids == Ids::Calls && looks_like_killed_node(&all, is_removed) {
+                continue;
+            }
             let report = case.check(&kept, &format!("without {damage}")).expect("a report");
             let is_within = |place: usize| (first..place).any(|it| !is_removed(it) && is_request(&all[it]));
             let is_visible = (first..last).any(|it| is_removed(it) && !is_removed(last) && is_within(it));

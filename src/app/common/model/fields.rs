@@ -1,9 +1,7 @@
 //! Numbers in form fields. `unit` is the number of stored units in one displayed unit, such as 1000 for microseconds
 //! that are shown as milliseconds.
 
-use crate::label;
 use crate::raft::REPLICAS_MAX;
-use crate::report::wording::language;
 use crate::scenario::{InputError, number, validate_command};
 use crate::sim::Command;
 use std::collections::BTreeMap;
@@ -21,31 +19,6 @@ pub fn format_number(value: u32, unit: u32) -> String {
 /// [`InputError`] for the field at `path`.
 pub fn read(path: &str, text: &str, unit: u32) -> Result<u32, InputError> {
     number::parse_decimal(path, text, unit)
-}
-
-/// Says why a typed value is refused. A range is given as the field shows its values: divided by `unit`, and followed by
-/// `symbol`.
-pub fn refusal_in_unit(error: &InputError, symbol: &str, unit: u32) -> String {
-    let Some(allowed) = &error.allowed else { return language().invalid_input(error) };
-    let [min, max] =
-        [allowed.start(), allowed.end()].map(|&limit| format_number(u32::try_from(limit).unwrap_or(u32::MAX), unit));
-    if symbol.is_empty() {
-        label!("field-range", min = min, max = max)
-    } else {
-        label!("field-range-with-unit", min = min, max = max, unit = symbol.to_owned())
-    }
-}
-
-/// The same for a setting, whose path ends with its stored unit. Settings are typed in milliseconds and percent.
-pub fn refusal(error: &InputError) -> String {
-    let (symbol, unit) = match error.path.rsplit(['_', '.']).next() {
-        Some("us") => ("ms", 1_000),
-        Some("ms") => ("ms", 1),
-        Some("ppm") => ("%", 10_000),
-        Some("percent") => ("%", 1),
-        _ => ("", 1),
-    };
-    refusal_in_unit(error, symbol, unit)
 }
 
 /// Checks the numbers in a command that a form is about to perform.

@@ -2,7 +2,8 @@
 
 use super::button::Button;
 use super::form::use_form;
-use crate::app::common::model::fields::{format_number, read, refusal_in_unit};
+use crate::app::common::model::fields::{format_number, read};
+use crate::app::common::view::refusals::refusal_in_unit;
 use crate::label;
 use crate::scenario::InputError;
 use yew::prelude::*;

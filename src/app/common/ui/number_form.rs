@@ -3,7 +3,8 @@
 use super::button::Button;
 use super::form::use_form;
 use super::number_field::input_value;
-use crate::app::common::model::fields::{format_number, read, refusal_in_unit};
+use crate::app::common::model::fields::{format_number, read};
+use crate::app::common::view::refusals::refusal_in_unit;
 use crate::scenario::InputError;
 use std::rc::Rc;
 use yew::prelude::*;

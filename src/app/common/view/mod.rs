@@ -6,5 +6,6 @@ pub mod halt;
 pub mod message_filter;
 pub mod observation;
 pub mod options;
+pub mod refusals;
 pub mod replay;
 pub mod table_parts;

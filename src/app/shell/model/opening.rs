@@ -9,7 +9,7 @@ use crate::app::common::model::log_import::{Imported, LogRequest};
 use crate::app::panels::state_editor::model::form::EditorMsg;
 use crate::app::panels::state_editor::model::paste::is_link_or_file;
 use crate::app::panels::state_editor::model::update::StateEditorMsg;
-use crate::app::places::check_logs::model::simulate::{Remark, Simulation};
+use crate::app::places::check_logs::model::simulate::{Remark, SimulatedLog, Simulation};
 use crate::app::places::check_logs::model::state::{CheckLogsMsg, ImportedLogs};
 use crate::app::places::check_logs::model::update::fatal_error_message;
 use crate::app::stage::playback::model::player::PlaybackState;
@@ -163,7 +163,7 @@ impl Page {
                 Ok(Some(Simulation { session, remarks })) => {
                     self.clear_stage(environment);
                     self.runs.begin(session, environment);
-                    self.simulated_log = Some((self.runs.generation(), remarks));
+                    self.simulated_log = Some(SimulatedLog { generation: self.runs.generation(), remarks });
                     self.notice = self.runs.warning().or(Some(Notice::Replaced));
                 }
                 Ok(None) => {}
@@ -185,7 +185,7 @@ impl Page {
     /// How the run on screen relates to the logs from which it was started. Empty for any other run.
     pub(crate) fn remarks_on_simulated_log(&self) -> &[Remark] {
         match &self.simulated_log {
-            Some((generation, remarks)) if *generation == self.runs.generation() => remarks,
+            Some(SimulatedLog { generation, remarks }) if *generation == self.runs.generation() => remarks,
             _ => &[],
         }
     }

@@ -15,7 +15,7 @@ use crate::app::panels::state_editor::model::form::Editor;
 use crate::app::panels::state_editor::model::state::StateEditor;
 use crate::app::panels::walkthrough::model::editor::Author;
 use crate::app::places::check_logs::model::input::LogInput;
-use crate::app::places::check_logs::model::simulate::Remark;
+use crate::app::places::check_logs::model::simulate::SimulatedLog;
 use crate::app::places::check_logs::model::state::ImportedLogs;
 use crate::app::places::lessons::model::tracker::LessonTracker;
 use crate::app::places::what_if::model::find_violation::ViolationSearch;
@@ -68,8 +68,7 @@ pub struct Page {
     pub imported_logs: Option<Box<ImportedLogs>>,
     /// What the user has typed or pasted in *Check logs*.
     pub(crate) log_input: LogInput,
-    /// The generation of the run that *Simulate from here* has started, and the remarks on it.
-    pub(super) simulated_log: Option<((u64, bool), Vec<Remark>)>,
+    pub(super) simulated_log: Option<SimulatedLog>,
     /// The progress of a log import.
     pub import_percent: Option<u8>,
     /// The run that is shown side by side.

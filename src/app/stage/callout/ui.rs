@@ -48,7 +48,13 @@ fn tail(&Bubble { tail: [root, tip], font_size, .. }: &Bubble) -> Html {
 /// The halos and the tail, which lie below the arrows and the nodes.
 fn background(callout: &Callout, bubble: Option<&Bubble>, scene: &Scene, layout: &SceneLayout) -> Html {
     let halo = |class: &'static str, position: &NodePosition| {
-        html! { <circle {class} transform={translation(position.centre)} r={px(HALO_SCALE * position.measures.outer_radius)} /> }
+        html! {
+            <circle
+                {class}
+                transform={translation(position.centre)}
+                r={px(HALO_SCALE * position.measures.outer_radius)}
+            />
+        }
     };
     let counted_halos = counted_positions(callout, scene, layout).map(|position| halo("counted-halo", position));
     let speaker = scene.nodes.iter().zip(&layout.positions).find(|(node, _)| node.id == callout.node);

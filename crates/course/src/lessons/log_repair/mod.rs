@@ -8,7 +8,7 @@
 mod challenge;
 
 use crate::prelude::*;
-use raftwerk::raft::classic::{Backtracking, ClassicMessage, Note, AppendEntries};
+use raftwerk::raft::classic::{AppendEntries, Backtracking, ClassicMessage, Note};
 
 pub const PLAN: LessonPlan = LessonPlan::new(Topic::Paper, play, challenge::spec).minutes(7);
 

@@ -8,7 +8,7 @@
 mod challenge;
 
 use crate::prelude::*;
-use raftwerk::internal::explain::{Change};
+use raftwerk::internal::explain::Change;
 
 pub const PLAN: LessonPlan = LessonPlan::new(Topic::Paper, play, challenge::spec).minutes(6);
 
@@ -187,7 +187,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use raftwerk::internal::lesson::{replay};
+    use raftwerk::internal::lesson::replay;
 
     /// The fourth chapter of release 1.4, in which the voters had already voted in the candidate's term.
     const RELEASED_RUN: &str = "1.AAEDAQQAoJwBAcC4AgKIJw8AAAUBAgQFAQEBAQAAAQEBAQEBAAABAQEBAQEAAAEBAQEBAQAAAQEBAQEBAAABAQUTABEBAgIBCQEBAQEBCAcKBQEBARMAoqAXANmDBqetBQCUqxYAAKCcAQAAk9MLq_UK4rQWt8oKAACgnAETAwEAAAEXAwEDAQQBBQwBAAIBAAEAFwIBAQECAwUAAAMXBAECAQMBBAEFDAUAAwEABQABAQAYAwEAAAMDAQAABBcCAQQBBQwBAAQBAAEAAQUAGAMFAAAFAAAAE5JhfbaCxVoRvqlCiRZ6ajoZbZ8HiCKyg";
@@ -196,8 +196,7 @@ mod tests {
     fn a_run_in_which_the_candidate_loses_for_another_reason_is_rejected() {
         // The positions of that chapter's question and answer in the run.
         let (question_position, answer_position) = (70, 78);
-        let script =
-            Script { session: replay(RELEASED_RUN, answer_position).unwrap() };
+        let script = Script { session: replay(RELEASED_RUN, answer_position).unwrap() };
         assert_eq!(
             defeat_beats(&script, question_position).unwrap_err(),
             "node 2 decides RejectVote by OneVote, not by UpToDate"

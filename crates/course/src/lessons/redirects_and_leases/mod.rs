@@ -94,7 +94,10 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
         response_in_flight(script) == Some(ReplyStatus::Declined { leader: Some(id(2)) })
     })?;
     // The redirect is still in flight, so the client still takes node 1 for the leader.
-    claim(script.log(1).is_empty() && script.session.sim().clients()[0].assumed_leader() == id(1), "node 1 appends nothing")?;
+    claim(
+        script.log(1).is_empty() && script.session.sim().clients()[0].assumed_leader() == id(1),
+        "node 1 appends nothing",
+    )?;
     let mut chapters = vec![
         Chapter::choices_from_text()
             .on_screen("receipts client log")

@@ -8,7 +8,7 @@
 
 use crate::challenges::prelude::*;
 use crate::script::Script;
-use raftwerk::internal::lesson::majorities::{ENTRY_VALUE};
+use raftwerk::internal::lesson::majorities::ENTRY_VALUE;
 
 /// The starting state of one attempt to elect a leader that lacks x = 7.
 pub struct Attack {

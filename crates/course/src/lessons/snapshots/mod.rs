@@ -8,7 +8,7 @@
 mod challenge;
 
 use crate::prelude::*;
-use raftwerk::raft::classic::{ClassicMessage, AppendEntries, EntryId};
+use raftwerk::raft::classic::{AppendEntries, ClassicMessage, EntryId};
 
 pub const PLAN: LessonPlan = LessonPlan::new(Topic::Paper, play, challenge::spec).minutes(5);
 

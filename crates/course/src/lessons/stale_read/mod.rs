@@ -8,7 +8,7 @@
 mod challenge;
 
 use crate::prelude::*;
-use raftwerk::internal::lesson::challenge::{Check};
+use raftwerk::internal::lesson::challenge::Check;
 use raftwerk::session::Condition::{Copies, Leaders, Value};
 
 pub const PLAN: LessonPlan =

@@ -9,7 +9,7 @@ mod challenge;
 
 use crate::prelude::*;
 use raftwerk::raft::RoleKind::{Candidate, Follower, Leader};
-use raftwerk::raft::classic::{ClassicMessage, AppendEntries};
+use raftwerk::raft::classic::{AppendEntries, ClassicMessage};
 
 pub const PLAN: LessonPlan = LessonPlan::new(Topic::Paper, play, challenge::spec).minutes(5);
 
@@ -140,7 +140,10 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
 
     // Chapter 4: what is x on node 2 after the next heartbeat?
     script.run_until("a heartbeat with leaderCommit 2", |script| {
-        matches!(script.last_message_in_flight(1, 2), Some(ClassicMessage::AppendEntries(AppendEntries { leader_commit: 2, .. })))
+        matches!(
+            script.last_message_in_flight(1, 2),
+            Some(ClassicMessage::AppendEntries(AppendEntries { leader_commit: 2, .. }))
+        )
     })?;
     let heartbeat_sent = script.beat_now();
     claim(script.last_applied(2) == 0, "node 2 is still waiting")?;

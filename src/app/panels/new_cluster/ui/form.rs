@@ -1,10 +1,10 @@
 //! The *New cluster* panel: protocol, size and network, with all other settings on request.
 
 use super::settings::settings_fields;
-use crate::app::common::model::fields::refusal;
 use crate::app::common::ui::button::{Button, ButtonKind};
 use crate::app::common::ui::controls::segmented_control;
 use crate::app::common::ui::number_field::input_value;
+use crate::app::common::view::refusals::refusal;
 use crate::app::panels::new_cluster::model::form::{NewCluster, NewClusterMsg};
 use crate::app::panels::new_cluster::model::settings::{Network, cluster};
 use crate::app::stage::run::model::effect::Effect;

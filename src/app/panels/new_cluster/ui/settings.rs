@@ -1,8 +1,8 @@
 //! The form fields for a cluster's settings.
 
-use crate::app::common::model::fields::refusal;
 use crate::app::common::ui::number_field::input_value;
 use crate::app::common::ui::select::Select;
+use crate::app::common::view::refusals::refusal;
 use crate::app::panels::new_cluster::model::settings::{Draft, Field, Kind, fields};
 use crate::label;
 use crate::report::wording::language;

@@ -169,38 +169,35 @@ pub fn Share(props: &ShareProps) -> Html {
         _ => (label!("page-share-this-moment"), label!("page-link-to-this-moment")),
     };
     html! {
-            <section class="share-panel" aria-label={label!("page-share")}>
-                { close_panel_button(on_effect) }
-                <h1 class="headline" tabindex="-1">{ heading }</h1>
-                { picker }
-                if target.is_run() {
-                    { note_fields(&sharing.note, &on_effect.reform(Effect::SetNote)) }
-                }
-                if sharing.note.is_too_long() {
-                    <p class="wrong" role="alert">{ label!("share-note-too-long", max = NOTE_CHARS_MAX) }</p>
-                } else {
-                    { ending_picker(sharing, &on_ending) }
-                    { link_controls(&address::shared(&sharing.route), &link_label, &copied_text, on_ask) }
-                }
-                if let Some(walkthrough) = walkthrough {
-                    <p class="do">
-                        <Button onclick={on_open_editor.reform(|_| ())}>
-                            { label!("author-edit", count = walkthrough.step_count) }
-                        </Button>
-                    </p>
-                }
-                if let Some(texts) = &props.classroom_texts {
-                    { classroom_section(texts, &copied_text) }
-                }
-                if !sharing.note.is_too_long() {
-    <ExportSections
-                    share_props={props.clone()}
-                    copied_text={copied_text.clone()}
-                />
+        <section class="share-panel" aria-label={label!("page-share")}>
+            { close_panel_button(on_effect) }
+            <h1 class="headline" tabindex="-1">{ heading }</h1>
+            { picker }
+            if target.is_run() {
+                { note_fields(&sharing.note, &on_effect.reform(Effect::SetNote)) }
+            }
+            if sharing.note.is_too_long() {
+                <p class="wrong" role="alert">{ label!("share-note-too-long", max = NOTE_CHARS_MAX) }</p>
+            } else {
+                { ending_picker(sharing, &on_ending) }
+                { link_controls(&address::shared(&sharing.route), &link_label, &copied_text, on_ask) }
+            }
+            if let Some(walkthrough) = walkthrough {
+                <p class="do">
+                    <Button onclick={on_open_editor.reform(|_| ())}>
+                        { label!("author-edit", count = walkthrough.step_count) }
+                    </Button>
+                </p>
+            }
+            if let Some(texts) = &props.classroom_texts {
+                { classroom_section(texts, &copied_text) }
+            }
+            if !sharing.note.is_too_long() {
+                <ExportSections share_props={props.clone()} copied_text={copied_text.clone()} />
+            }
+            { manual::links(&[manual::SANDBOX, manual::SHARING]) }
+        </section>
     }
-                { manual::links(&[manual::SANDBOX, manual::SHARING]) }
-            </section>
-        }
 }
 
 fn share_walkthrough(

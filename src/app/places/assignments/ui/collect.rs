@@ -76,7 +76,9 @@ pub fn collect(collect_page: &CollectPage, title: &str, lessons: &[Lesson], send
                         />
                     </label>
                     <p class="do">
-                        <Button kind={ButtonKind::Primary} onclick={collect_page.can_submit().then_some(on_add)}>{ label!("assignment-add") }</Button>
+                        <Button kind={ButtonKind::Primary} onclick={collect_page.can_submit().then_some(on_add)}>
+                            { label!("assignment-add") }
+                        </Button>
                         <Button onclick={Callback::from(|_| Bridge::ChooseFile.send(""))}>
                             { label!("assignment-choose") }
                         </Button>

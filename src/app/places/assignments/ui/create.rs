@@ -35,7 +35,9 @@ fn link_form(form: &CreateForm, send: &Callback<CreateMsg>) -> Html {
             if let Some(error) = form.link_error.clone() {
                 <p class="wrong" role="alert">{ error }</p>
             }
-            <p class="do">
+            <p
+                class="do"
+            >
                 <Button submit=true>{ label!("assignment-collect") }</Button>
             </p>
         </form>
@@ -130,7 +132,9 @@ pub fn creation_page(form: &CreateForm, lessons: &[Lesson], send: &Callback<Crea
                 <h2>{ label!("assignment-earlier") }</h2>
                 <ul>{ for earlier_assignments.into_iter().map(assignment_item) }</ul>
             }
-            <h2>{ label!("assignment-collect") }</h2>
+            <h2>
+                { label!("assignment-collect") }
+            </h2>
             { link_form(form, send) }
         </main>
     }

@@ -31,6 +31,14 @@ pub struct Simulation {
     pub remarks: Vec<Remark>,
 }
 
+/// What the page keeps in memory about the run that was last started from a log.
+#[derive(Clone, Debug)]
+pub struct SimulatedLog {
+    /// Identifies that run among those that the page has opened.
+    pub generation: (u64, bool),
+    pub remarks: Vec<Remark>,
+}
+
 /// A way in which the run differs from the replay. Each `String` is a node's name in the log.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Remark {

@@ -115,7 +115,10 @@ fn node_endings(imported_logs: &ImportedLogs, send: &TraceCallback) -> Html {
                 { event.text.clone() }
                 if let Some(citation) = &event.at {
                     { " " }
-                    <Button kind={ButtonKind::Text} onclick={click_handler(CheckLogsMsg::Seek(citation.event + 1), send)}>
+                    <Button
+                        kind={ButtonKind::Text}
+                        onclick={click_handler(CheckLogsMsg::Seek(citation.event + 1), send)}
+                    >
                         { citation.to_string() }
                     </Button>
                 }
@@ -194,7 +197,11 @@ fn pattern_editor(imported_logs: &ImportedLogs, send: &TraceCallback) -> Html {
                     </Button>
                 </p>
             }
-            <p data-announce="true">{ error.unwrap_or_default() }</p>
+            <p
+                data-announce="true"
+            >
+                { error.unwrap_or_default() }
+            </p>
             <p class="note">{ label!("trace-patterns-help") }</p>
         </div>
     }

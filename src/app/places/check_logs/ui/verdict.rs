@@ -74,7 +74,10 @@ fn proof_diagram(proof: &Proof, finding: &Finding, send: &TraceCallback) -> Html
         };
         html! {
             <li class={classes!(side, (*citation == finding.at).then_some("alarm"))}>
-                <Button kind={ButtonKind::Text} onclick={click_handler(CheckLogsMsg::Seek(step.event_index + 1), send)}>
+                <Button
+                    kind={ButtonKind::Text}
+                    onclick={click_handler(CheckLogsMsg::Seek(step.event_index + 1), send)}
+                >
                     { citation.to_string() }
                 </Button>
                 <div>

@@ -97,7 +97,9 @@ fn verdict(what_if: &WhatIf) -> Html {
                 { heading(Impact::Unsafe) }
                 <p class="says">{ counterexample.description.clone() }</p>
                 if matches!(what_if.activity, WorkerActivity::Searching(_)) {
-                    <p class="note">{ language().shrink_progress(counterexample.action_count, counterexample.event_count, false) }</p>
+                    <p class="note">
+                        { language().shrink_progress(counterexample.action_count, counterexample.event_count, false) }
+                    </p>
                 }
             </>
         },

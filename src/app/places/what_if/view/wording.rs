@@ -1,6 +1,6 @@
 //! The translated text of experiments: the names of presets, measures and settings, and formatted numbers and errors.
 
-use crate::app::common::model::fields::refusal;
+use crate::app::common::view::refusals::refusal;
 use crate::experiment::{Measure, Preset, PublishedResult, Setting, Share, SweptParameter};
 use crate::label;
 use crate::report::wording::{self, language};

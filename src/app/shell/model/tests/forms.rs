@@ -1,9 +1,9 @@
 //! Leaving a form and returning to it loses nothing.
 
 use super::tab::{BrowserTab, PLACES, Random, run_link};
-use crate::app::common::model::fields::refusal;
 use crate::app::common::model::route::Screen;
 use crate::app::common::view::message_filter::EventFilter;
+use crate::app::common::view::refusals::refusal;
 use crate::app::panels::new_cluster::model::form::NewClusterMsg;
 use crate::app::panels::new_cluster::model::settings::{Draft, fields};
 use crate::app::panels::state_editor::model::form::EditorMsg;

@@ -19,7 +19,9 @@ impl Root {
             return html! {
                 <main key={language().code()} class="screen log-report">
                     { self.header() }
-                    <div class="screen-body" key="report">{ report::report(imported_logs, pasted_lines, notice, &on_log_msg) }</div>
+                    <div class="screen-body" key="report">
+                        { report::report(imported_logs, pasted_lines, notice, &on_log_msg) }
+                    </div>
                 </main>
             };
         };

@@ -181,7 +181,10 @@ pub fn NarrationPanel(props: &NarrationPanelProps) -> Html {
                     <Button onclick={on_effect.reform(|_| Effect::BackToQuestion)}>{ text.clone() }</Button>
                 }
                 if props.is_at_answer || props.withholds_controls {
-                    <Button class="play-pause" onclick={on_effect.reform(|_| Effect::Playback(PlaybackMsg::PlayPause))}>
+                    <Button
+                        class="play-pause"
+                        onclick={on_effect.reform(|_| Effect::Playback(PlaybackMsg::PlayPause))}
+                    >
                         { if *is_playing { label!("page-pause") } else { label!("page-continue") } }
                     </Button>
                 }

@@ -1,8 +1,9 @@
-//! Random visits with notes and unreliable storage. Nothing of one run appears in what another shares, and no run is lost
-//! unless the page has asked.
+//! Random visits with notes, imported logs and unreliable storage. Nothing of a run or a log appears in what another run
+//! shares, and no run is lost unless the page has asked.
 
 use crate::app::common::model::test_storage::Storage;
 use crate::app::panels::why::model::WhyMsg;
+use crate::app::places::check_logs::model::state::CheckLogsMsg;
 use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::model::places::Place;
 use crate::app::shell::model::slide::Slide;
@@ -17,6 +18,9 @@ use crate::scenario::{Chapter, Run};
 use crate::seeds::seeds;
 use crate::session::{AuthorNote, Condition, SavedBranch, Session};
 use crate::sim::Command;
+
+/// Every name in the imported logs contains this word.
+const PRIVATE_WORD: &str = "secret";
 
 /// The only note that is ever typed for a cluster, or sent with it.
 fn note_of(run: &Run) -> String {
@@ -41,7 +45,21 @@ fn assert_shares_only_its_own(tab: &mut BrowserTab, case: &str) {
     }
     let picture_text = format!("{:?}", Slide::of(tab.page()).unwrap().text);
     assert!(!picture_text.replace(&own_note, "").contains("Note for"), "{case}: {picture_text}");
+    let (run, slide) = (session(tab).run(), Slide::of(tab.page()).unwrap());
+    let leaving =
+        format!("{run:?} {picture_text} {:?} {:?} {} {:?}", slide.scene, slide.table, tab.address(), tab.storage.local);
+    assert!(!leaving.contains(PRIVATE_WORD), "{case}: {leaving}");
     tab.send(Effect::Show(Overlay::None));
+}
+
+fn simulate_a_log(tab: &mut BrowserTab) {
+    let line = |name, role| format!(r#"{{"node":"{PRIVATE_WORD}-{name}","role":"{role}","term":2}}"#);
+    let log = [line("a", "follower"), line("b", "leader")].join("\n");
+    tab.go(Place::Logs);
+    for msg in [CheckLogsMsg::Paste(log), CheckLogsMsg::CheckPasted, CheckLogsMsg::Seek(2), CheckLogsMsg::TakeOver] {
+        tab.send(PageMsg::CheckLogs(msg));
+    }
+    assert_eq!(session(tab).sim().replicas(), 2);
 }
 
 /// Whether `later` has every command and the note of `earlier`.
@@ -84,8 +102,9 @@ fn no_run_leaks_into_another_or_vanishes_unasked() {
         let (mut work, mut presses) = (Vec::new(), Vec::new());
         for cluster_seed in 100..125 {
             let mut other_run = Run::newcomer().at_start(cluster_seed).into_new_sandbox();
-            let press =
-                random.pick(&["move", "move", "note", "rewind", "new", "link", "protocol", "return", "back", "reload"]);
+            let press = random.pick(&[
+                "move", "move", "note", "rewind", "new", "link", "log", "protocol", "return", "back", "reload",
+            ]);
             presses.push(press);
             match press {
                 "move" => crash_or_restart(&mut tab, ReplicaId(random.pick(&[0, 1]))),
@@ -98,9 +117,15 @@ fn no_run_leaks_into_another_or_vanishes_unasked() {
                     other_run.chapters.push(Chapter { text: note_of(&other_run), ..Chapter::default() });
                     tab.follow(&format!("#{}", other_run.to_link()));
                 }
+                "log" => simulate_a_log(&mut tab),
                 "protocol" => tab.send(PageMsg::SwitchProtocol(random.pick(&Family::ALL))),
                 "return" => tab.send(Effect::Runs(RunsMsg::Back)),
-                "back" if tab.index > 1 => tab.back(),
+                "back" if tab.index > 1 => {
+                    tab.back();
+                    if tab.page().screen().is_some() || tab.page().session().is_none() {
+                        tab.go(Place::Sandbox);
+                    }
+                }
                 // The user stays if the page asks.
                 "reload" if !tab.app.has_unsaved_work() => tab.reload(),
                 _ => {}

@@ -79,9 +79,9 @@ pub struct MessageInTask {
     /// Whether the task began with a state poll that had an effect.
     pub(super) follows_poll: bool,
     /// How many of the task's notes belong to that poll.
-    pub(super) earlier_notes: usize,
+    pub(super) earlier_notes: u32,
     /// How many of the task's messages to nodes were sent after that poll.
-    pub(super) later_sends: usize,
+    pub(super) later_sends: u32,
 }
 
 /// One entry of the trace of a [step](crate::sim#terms).

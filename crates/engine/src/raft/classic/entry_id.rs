@@ -9,6 +9,8 @@ use serde::Serialize;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 // The npm package reports an id as `[term, index]`.
 #[serde(into = "(u32, u64)")]
+// Without padding, a message fits in 64 bytes.
+#[repr(Rust, packed(4))]
 pub struct EntryId {
     pub term: u32,
     pub index: u64,

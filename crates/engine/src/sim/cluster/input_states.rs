@@ -20,6 +20,10 @@ pub struct HandledInput {
     pub checks: Vec<Check>,
 }
 
+fn count_in_task(count: usize) -> u32 {
+    count.try_into().expect("a task has few effects")
+}
+
 impl Sim {
     /// Calls `run_step` on a copy of the cluster, and returns each input of that step with the states around it.
     #[must_use]
@@ -85,14 +89,14 @@ impl Sim {
         }
         let later_sends = self.scratch.effects.sends.len() - message.earlier_sends;
         self.scratch.later_sends = later_sends;
-        let (from, earlier_notes) = (message.from, message.earlier_notes);
-        Some(MessageInTask { from, has_waited, follows_poll, earlier_notes, later_sends })
+        let [earlier_notes, later_sends] = [message.earlier_notes, later_sends].map(count_in_task);
+        Some(MessageInTask { from: message.from, has_waited, follows_poll, earlier_notes, later_sends })
     }
 
     /// Adds a located message to its task in the trace, once it is known which of the task's messages are withheld.
     #[cold]
     pub(super) fn trace_message(&mut self, message: MessageInTask) {
-        let later_sends = std::mem::take(&mut self.scratch.later_sends);
+        let later_sends = count_in_task(std::mem::take(&mut self.scratch.later_sends));
         let last_task_message = self.scratch.trace.iter_mut().rev().find_map(|event| match &mut event.kind {
             TraceEventKind::Task { message, .. } => Some(message),
             _ => None,

@@ -62,7 +62,7 @@ fn omits_behaviour(text: &str) -> bool {
 /// Deserialises JSON text. Errors that belong to no field have the path `root_path`.
 ///
 /// # Errors
-/// As with [`from_json`](super::from_json).
+/// As with [`Run::from_json`](super::Run::from_json).
 pub fn read_json<T: DeserializeOwned>(root_path: &str, text: &str) -> Result<T, InputError> {
     if text.len() > TEXT_BYTES_MAX {
         return Err(InputError::new(

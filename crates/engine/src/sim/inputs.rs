@@ -77,7 +77,8 @@ fn split_task(effects: &[TraceEvent], message: MessageInTask) -> (Vec<TraceEvent
     let is_sent_to_node =
         |event: &TraceEvent| matches!(event.kind, TraceEventKind::Sent { to, .. } if client_number(to).is_none());
     let send_count = effects.iter().filter(|event| is_sent_to_node(event)).count();
-    let (mut poll_notes, mut poll_sends) = (0..message.earlier_notes as usize, message.later_sends as usize..send_count);
+    let (mut poll_notes, mut poll_sends) =
+        (0..message.earlier_notes as usize, message.later_sends as usize..send_count);
     effects.iter().partition(|event| match event.kind {
         TraceEventKind::Note(_) => poll_notes.next().is_some(),
         _ => is_sent_to_node(event) && poll_sends.next().is_some(),

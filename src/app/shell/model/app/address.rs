@@ -200,7 +200,7 @@ impl App {
             None if is_at_opened_moment(session) && self.shows_received_run() => address.subject = Subject::Sandbox,
             None => {
                 (address.subject, address.fragment) =
-                    (Subject::Sandbox, session.with_author_note(session.run()).to_link())
+                    (Subject::Sandbox, session.with_author_note(session.run()).to_link());
             }
         }
         Some(address)

@@ -120,6 +120,11 @@ callout-requested = I was asked to give up leadership.
 ## Logs
 
 callout-append = I’m appending { $appended }.
+callout-ignore-response = I’m ignoring node { $node }’s response.
+callout-old-election = It’s about the election for { $theirs }, but I’m already in { $own }.
+callout-old-response = It’s from { $theirs }, but I’m already in { $own }.
+callout-keep-log = My log stays as it is.
+callout-has-entries = I already have these entries, and only a conflict would delete later ones.
 callout-reject = I’m rejecting node { $node }’s request.
 callout-reject-change = I’m rejecting this membership change.
 callout-change-unfinished = The previous change isn’t committed yet.

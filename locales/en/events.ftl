@@ -70,7 +70,7 @@ change-no-such-voter = that node is not a voter or is the only voter
 change-unreachable = the new voter did not respond
 change-behind = the new voter has not caught up with the leader’s { GLOSSARY("log", "log") } yet
 change-not-supported = some voters have not reported support for kraft.version 1
-change-timed-out = the change timed out, but its record may still be committed
+change-timed-out = the change timed out; if its record was appended, that may still be committed
 
 rejection-stale = it has already advanced to { $term }
 rejection-own-vote = it already voted for itself in { $term }

@@ -151,6 +151,23 @@ headline-read-waits = The read waits.
 headline-read-confirmed = A majority has confirmed that { $leader } still leads.
 headline-read-answered = { $node } answered the read with { $result }.
 headline-read-refused = { $node } refused the read.
+headline-becoming-voter = { $nodes } { $count ->
+        [one] is becoming a voter
+       *[other] are becoming voters
+    }.
+headline-removing-voter = { $nodes } { $count ->
+        [one] is
+       *[other] are
+    } being removed from the voters.
+headline-becoming-learner = { $nodes } { $count ->
+        [one] is becoming a learner
+       *[other] are becoming learners
+    }.
+headline-removing-learner = { $nodes } { $count ->
+        [one] is
+       *[other] are
+    } being removed from the learners.
+headline-changing-voters = The voters are being changed to { $nodes }.
 headline-now-voter = { $nodes } { $count ->
         [one] is now a voter
        *[other] are now voters
@@ -273,7 +290,7 @@ because-in-doubt = It does not know whether its earlier attempt succeeded.
 because-retry-committed = Both the first attempt and the retry were committed.
 because-two-entries = Two entries for the same request were committed.
 because-session = It was committed twice, but the client’s session reveals the duplicate.
-because-read-awaits-index = { $node } must first ask the leader how much is committed.
+because-read-awaits-index = { $node } must first hear from the leader how much is committed.
 because-read-awaits-commit = { $node } must first commit an entry from its own term.
 because-read-awaits-confirmation = A majority must first confirm that { $node } is still the leader.
 because-read-unconfirmed = { $node } cannot reach a majority to confirm that it is still the leader.
@@ -284,8 +301,13 @@ because-read-index = It first asked the leader how much is committed.
 because-lease = It held a lease, so it did not have to ask the others.
 because-own-state = It did not ask any other node.
 because-joint = A decision needs { $old_need } of the { $old_count } old voters, and { $new_need } of the { $new_count } new ones.
-because-change-in-effect = The change takes effect at once, even before it is committed.
+because-change-in-effect = The leader already uses the new configuration, but has not committed it.
 because-out-of-reach = { $node } cannot reach { $nodes }.
+because-leader-out-of-reach = { $node } has asked the leader how much is committed, but cannot reach it.
+because-lacks-entry-and-majority = { $node } must first commit an entry from its own term, but cannot reach a majority.
+because-paused = { $node } is paused.
+because-message-held = The { $rpc } message is held.
+because-message-lost = The { $rpc } message was lost, and nobody will send it again.
 because-awaits-response = { $node } must first hear from { $nodes }.
 because-must-catch-up = { $nodes } must first catch up with the leader’s log.
 because-refuses-writes = Meanwhile, it refuses writes.
@@ -309,6 +331,7 @@ because-change-unfinished = The previous change is not committed yet.
 because-change-too-early = It has not committed anything in its own { $term_word } yet.
 because-voter-behind = The new voter had not caught up.
 because-voter-silent = The new voter did not respond.
+because-change-timed-out = It did not finish in time.
 because-static-quorum = This cluster uses a static quorum.
 
 ## Events
@@ -470,6 +493,8 @@ stall-no-known-repair = There is no known fix.
 stall-no-repair = Restarting nodes will not help.
 advice-let-time-pass = Time must pass first. Select Step or Play.
 advice-successors-wait = The successors wait for their timers. Select Step or Play.
+advice-release = Release the held message.
+advice-read-again = This read will not be answered, so make another.
 advice-commit-write = Commit a write, which will release the read.
 
 ## Reasons for a node's state

@@ -26,6 +26,7 @@ why-committed-twice = Why was { $write } committed twice?
 why-behind = Why did { $node } have to catch up?
 why-snapshot-needed = Why did { $node } need a snapshot?
 why-retry = Why did the client retry?
+why-given-up = Why did { $node } give up { $request }?
 why-others = Other questions
 why-replay = Replay without { $causes }
 why-testing = Replaying the run to test the causes…
@@ -45,6 +46,10 @@ cause-successor = { $node } starts an election for { $term } after { $leader } a
 cause-pre-vote = { $node } times out and requests pre-votes.
 cause-pre-vote-forced = { $node } is forced to time out and requests pre-votes.
 cause-pre-vote-successor = { $node } requests pre-votes after { $leader } announces its resignation with EndQuorumEpoch.
+cause-gives-up = { $node } gives up { $request }.
+cause-the-read = the read
+cause-the-change = the membership change
+cause-the-transfer = the leadership transfer
 cause-leaderless = No running node is seeking votes; the next election begins when a voter times out.
 cause-voters = The { $count ->
         [one] only voter is
@@ -183,14 +188,32 @@ unheard-in-flight = { $count ->
         [one] is
        *[other] are
     } still in flight.
+unheard-held = { $count ->
+        [one] A message
+       *[other] Messages
+    } from { $nodes } to { $to } { $count ->
+        [one] is
+       *[other] are
+    } held.
+unheard-route = { $messages } from { $nodes } to { $to }
+unheard-dropped = { $messages } { $count ->
+        [one] is
+       *[other] are
+    } dropped
+unheard-dropped-among = { $count } messages are dropped, including { $messages }
+unheard-fetch-retry = { $verdict }; a follower waits for its request timeout before it retries a Fetch.
 unheard-unsent = { $nodes } sends nothing more to { $to } before the timeout.
 unheard-heartbeats = { $count } { $count ->
         [one] heartbeat
        *[other] heartbeats
     }
-unheard-fetches = { $count } Fetch { $count ->
+unheard-rpc-requests = { $count } { $rpc } { $count ->
         [one] request
        *[other] requests
+    }
+unheard-rpc-responses = { $count } { $rpc } { $count ->
+        [one] response
+       *[other] responses
     }
 unheard-vote-requests = { $count } vote { $count ->
         [one] request
@@ -218,13 +241,19 @@ cause-without-all = with { $causes } removed, { $result }
 cause-any-suffice = of { $causes }, { $size ->
         [one] each would suffice alone
        *[other] any { $size } would suffice
-    }; with all removed, { $result }
-cause-any-suffice-election = of { $causes }, { $size ->
-        [one] each would suffice alone
-       *[other] any { $size } would suffice
-    } to make some node seek votes, possibly at another time; with all removed, { $result }
-cause-suffices = { $causes } would suffice even without the run’s other faults
-cause-suffices-election = even without the run’s other faults, { $causes } would suffice to end { $node }’s leadership of { $term }
+    } { $effect }; with all removed, { $result }
+cause-suffices = even without the run’s other faults, { $causes } would suffice { $effect }
+effect-violation = to violate safety
+effect-stall = to stall the cluster
+effect-no-quorum = to leave too few voters in contact
+effect-loss = to lose { $entry }
+effect-wait = to hold up { $entry }
+effect-unanswered = to hold up the read
+effect-no-takeover = to keep { $node } from taking over
+effect-not-added = to keep { $nodes } from joining the voters
+effect-election = to end { $node }’s leadership of { $term }
+effect-timeout = to make some node seek votes, possibly at another time
+effect-step-down = to make { $node } step down
 cause-verdict = { $verdict }.
 cause-verdict-from = { $verdict } (replayed from event { $event }).
 cause-has-quorum = enough voters can communicate
@@ -333,6 +362,7 @@ caption-fault = fault
 caption-repair = fault ends
 caption-pre-vote = requests pre-votes
 caption-waiting = waits
+caption-gives-up = gives up
 caption-request = request
 caption-setting = setting
 

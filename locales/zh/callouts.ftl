@@ -99,6 +99,11 @@ callout-requested = 有人要求我让出领导权。
 ## Logs
 
 callout-append = 我追加了 { $appended }。
+callout-ignore-response = 我忽略节点 { $node } 的响应。
+callout-old-election = 它针对的是{ $theirs } 的选举，而我已经进入{ $own } 了。
+callout-old-response = 它来自{ $theirs }，而我已经进入{ $own } 了。
+callout-keep-log = 我的日志保持不变。
+callout-has-entries = 这些条目我都有了；只有出现冲突，才会删除后面的条目。
 callout-reject = 我拒绝节点 { $node } 的请求。
 callout-reject-change = 我拒绝这次成员变更。
 callout-change-unfinished = 上一次变更还没有提交。

@@ -40,7 +40,7 @@ change-no-such-voter = 该节点不是投票者，或是唯一的投票者
 change-unreachable = 新投票者没有响应
 change-behind = 新投票者的{ GLOSSARY("log", "日志") }还没追上领导者
 change-not-supported = 部分投票者尚未报告支持 kraft.version 1
-change-timed-out = 变更已超时，但变更记录仍有可能提交
+change-timed-out = 变更已超时；如果变更记录已经追加，它仍有可能提交
 
 rejection-stale = 它已进入{ $term }
 rejection-own-vote = 它在{ $term } 已投票给自己

@@ -239,7 +239,7 @@ test("Kafka's voters are changed in the inspector, and the page says what counts
   await act(page, other, /^Remove voter/);
   await ask(page, "play");
   await until(page, "it is an observer", isObserver);
-  assert.equal(await headline(page), `Node ${other} is no longer a voter.`);
+  assert.equal(await headline(page), `Node ${other} is being removed from the voters.`);
   await until(page, "the change is committed", async () => (await page.locator(".past-steps").textContent()).includes(`without node ${other} was committed`));
   await act(page, other, /^Add voter/);
   await ask(page, "play");

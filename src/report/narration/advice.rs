@@ -6,9 +6,9 @@ use super::moment::current_stall;
 use super::stall::{Diagnosis, repair_advice};
 use crate::explain::stall::Repair;
 use crate::moves::{is_forced_timeout, is_refusal_for_leader};
-use crate::raft::{MemberChange, Replica, ReplicaId, RoleKind};
+use crate::raft::{MemberChange, Replica, ReplicaId, ReplicaSet, RoleKind};
 use crate::report::wording::{self, language};
-use crate::requests::{OpenRequest, Request, Wait, latest_of_user, open_requests, reaches_majority};
+use crate::requests::{Block, Obstacle, Obstacles, OpenRequest, Request, latest_of_user, open_requests};
 use crate::session::Session;
 use crate::sim::{Command, TraceEventKind};
 use crate::text::Sentence;
@@ -35,23 +35,40 @@ fn for_early_timeout(session: &Session) -> Option<Sentence> {
     None
 }
 
-/// What the user's latest open request needs, if delivering the messages is not enough.
+/// What brings the awaited peers back within reach. The network comes first.
+fn repair(obstacles: &Obstacles) -> Repair {
+    let [down, paused] = [Obstacle::Down, Obstacle::Paused].map(|obstacle| obstacles.peers_with(obstacle));
+    if !obstacles.peers_with(Obstacle::Partitioned).is_empty() {
+        Repair::HealPartition
+    } else if !obstacles.peers_with(Obstacle::Blocked).is_empty() {
+        Repair::RestoreLinks
+    } else if down.union(paused).is_empty() {
+        Repair::ReduceLoss
+    } else {
+        Repair::Start { down, paused }
+    }
+}
+
+/// What the user's latest open request needs, if it is blocked.
 fn for_open_request(session: &Session, requests: &[OpenRequest]) -> Option<Sentence> {
-    let (sim, (open, _)) = (session.sim(), latest_of_user(session, requests)?);
-    let needs_majority = matches!(open.wait, Wait::Copies { .. } | Wait::OwnTermCommit | Wait::Confirmation);
+    let (sim, phrases, (open, _)) = (session.sim(), wording::phrases(session), latest_of_user(session, requests)?);
     // A write on the wrong side of a partition is often the point of a scene.
-    if !needs_majority || matches!(open.request, Request::Write(_)) || !sim.settings().protocol.changes().is_empty() {
+    if matches!(open.request, Request::Write(_)) || !sim.settings().protocol.changes().is_empty() {
         return None;
     }
-    let leader = open.held_by;
-    if !reaches_majority(sim, leader) {
-        let is_partitioned = sim.ids().any(|id| sim.groups().are_apart(leader, id));
-        let repair = if is_partitioned { Repair::HealPartition } else { Repair::RestoreLinks };
-        return (!sim.is_whole()).then(|| repair_advice(wording::phrases(session), repair));
+    let (obstacles, is_read) = (open.obstacles(sim), matches!(open.request, Request::Read(_)));
+    let remedy = obstacles.block.and_then(|block| match block {
+        Block::Paused(node) => Some(tr!("stall-resume", nodes = phrases.nodes(ReplicaSet::only(node)))),
+        Block::StalledDisks(_) => Some(tr!("slow-end-stall")),
+        Block::NoMajority | Block::OutOfReach(_) => Some(repair_advice(phrases, repair(&obstacles))),
+        Block::Held(_) => Some(tr!("advice-release")),
+        Block::Lost(_) => None,
+    });
+    if obstacles.is_lost {
+        // A leader gives up the other requests by itself.
+        return is_read.then(|| phrases.join(remedy.into_iter().chain([tr!("advice-read-again")])));
     }
-    let has_own_entry = sim.log(leader)?.last_epoch() == sim.status(leader)?.epoch;
-    (matches!(open.request, Request::Read(_)) && open.wait == Wait::OwnTermCommit && !has_own_entry)
-        .then(|| tr!("advice-commit-write"))
+    remedy.or_else(|| (is_read && obstacles.lacks_own_entry).then(|| tr!("advice-commit-write")))
 }
 
 /// The node that the last requested change was to make a voter, if it is running and is not one yet.

@@ -6,6 +6,7 @@ use super::replication::joint_shortfall;
 use super::statement::Statement;
 use crate::cause::{Focus, Topic};
 use crate::explain::Headline;
+use crate::milestone::Milestone;
 use crate::outcome::candidate_status::{CandidateStatus, candidate_status};
 use crate::raft::{Replica, ReplicaId, ReplicaSet, RoleKind, Traffic, Verdict};
 use crate::report::wording::language;
@@ -99,6 +100,20 @@ fn tally(moment: &Moment<'_>, candidates: ReplicaSet) -> Option<Statement> {
     Some(Statement::new(text, focus).because(reason).with_lesson(lesson_id))
 }
 
+/// Whether a leader has stepped down since it became clear that some candidates cannot win.
+fn is_step_down_newer(moment: &Moment<'_>, losers: ReplicaSet) -> bool {
+    let mut news = moment.news.iter().rev();
+    let latest = news.find(|reached| {
+        matches!(reached.milestone, Milestone::SteppedDown { .. } | Milestone::TooFewVotes { .. })
+    });
+    let Some(step_down) = latest.filter(|reached| matches!(reached.milestone, Milestone::SteppedDown { .. })) else {
+        return false;
+    };
+    let mut earlier = moment.session.clone();
+    earlier.seek(step_down.position - 1);
+    losers.iter().all(|id| phase(earlier.sim(), id) == phase(moment.sim, id) && visible_defeat(&earlier, id).is_some())
+}
+
 /// Counts the votes of the contenders that are still in the race. If none is, says that the latest ones cannot win.
 fn describe(moment: &Moment<'_>, contenders: ReplicaSet) -> Option<Statement> {
     let (session, sim, phrases) = (moment.session, moment.sim, moment.phrases);
@@ -108,6 +123,9 @@ fn describe(moment: &Moment<'_>, contenders: ReplicaSet) -> Option<Statement> {
         return tally(moment, front_runners(sim, remaining));
     }
     let nodes = front_runners(sim, contenders);
+    if is_step_down_newer(moment, nodes) {
+        return None;
+    }
     losers.retain(|&(id, _)| nodes.contains(id));
     let first = nodes.iter().next()?;
     let text = match phase(sim, first)? {
@@ -135,9 +153,14 @@ pub(super) fn in_progress(moment: &Moment<'_>) -> Option<Statement> {
 
 /// A campaign that has begun since the user's last move, although it does not disturb the leader.
 pub(super) fn beside_leader(moment: &Moment<'_>) -> Option<Statement> {
-    if moment.has_steady_writes() || !matches!(moment.state, Headline::Leads { .. }) {
+    if moment.has_steady_writes() || moment.sim.leader().is_none() || matches!(moment.state, Headline::Leaders(_)) {
         return None;
     }
     let role_changes = moment.recent_marks().filter(|mark| matches!(mark.kind, MarkKind::Became { .. }));
     describe(moment, role_changes.map(|mark| mark.replica).filter(|&id| seeks_votes(moment.sim, id)).collect())
+}
+
+/// The same, if the user's last move has started it.
+pub(super) fn forced_beside_leader(moment: &Moment<'_>) -> Option<Statement> {
+    if seeks_votes(moment.sim, moment.forced_candidate()?) { beside_leader(moment) } else { None }
 }

@@ -100,23 +100,35 @@ pub fn defeat(session: &Session, nodes: ReplicaSet, campaign: Campaign, cause: D
     Statement::new(text, Focus { node: nodes.iter().next(), ..Focus::on(Topic::Defeat) }).because(reason)
 }
 
-/// The win of the present leader, or else the latest step-down or defeat since the last win.
+const fn is_win(milestone: &Milestone) -> bool {
+    matches!(milestone, Milestone::Won { .. })
+}
+
+/// The headline for a lost election, or for a lost pre-vote of some nodes.
+fn lost_campaign(moment: &Moment<'_>, reached: &Reached, pre_candidates: ReplicaSet) -> Option<Statement> {
+    let Milestone::Defeated { nodes, campaign, cause, .. } = reached.milestone else { return None };
+    let has_begun_again = cause == DefeatCause::Timeout && nodes.iter().any(|id| seeks_votes(moment.sim, id));
+    let is_wanted = !campaign.is_pre_vote || !nodes.intersection(pre_candidates).is_empty();
+    (is_wanted && !has_begun_again).then(|| defeat(moment.session, nodes, campaign, cause))
+}
+
+/// The win of the present leader, or else the latest step-down or lost election since the last win. A lost pre-vote
+/// changes nothing, so it comes last, and counts here only if the user has forced it.
 pub(super) fn latest_change(moment: &Moment<'_>) -> Option<Statement> {
-    let is_win = |milestone: &Milestone| matches!(milestone, Milestone::Won { .. });
-    let has_begun_again = |nodes: ReplicaSet| nodes.iter().any(|id| seeks_votes(moment.sim, id));
     let setback = |reached: &Reached| match reached.milestone {
         Milestone::SteppedDown { node, reason, .. } => Some(step_down(moment.phrases, node, reason)),
-        Milestone::Defeated { nodes, cause: DefeatCause::Timeout, .. } if has_begun_again(nodes) => None,
-        Milestone::Defeated { nodes, campaign, cause, .. } => Some(defeat(moment.session, nodes, campaign, cause)),
-        _ => None,
+        _ => lost_campaign(moment, reached, ReplicaSet::default()),
     };
-    // A lost pre-vote changes nothing, so it is the least important.
-    let is_lost_pre_vote =
-        |reached: &Reached| matches!(reached.milestone, Milestone::Defeated { campaign, .. } if campaign.is_pre_vote);
+    let forced_candidate = moment.forced_candidate().into_iter().collect();
     moment
         .latest_until(is_win, |reached| win(moment, reached))
-        .or_else(|| moment.latest_until(is_win, |reached| setback(reached).filter(|_| !is_lost_pre_vote(reached))))
         .or_else(|| moment.latest_until(is_win, setback))
+        .or_else(|| moment.latest_until(is_win, |reached| lost_campaign(moment, reached, forced_candidate)))
+}
+
+/// A lost pre-vote that a node has started by its own timer.
+pub(super) fn lost_pre_vote(moment: &Moment<'_>) -> Option<Statement> {
+    moment.latest_until(is_win, |reached| lost_campaign(moment, reached, moment.sim.ids().collect()))
 }
 
 fn sole_leader(moment: &Moment<'_>, leader: ReplicaId, term: u32) -> Statement {

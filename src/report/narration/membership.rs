@@ -1,25 +1,28 @@
 //! The headlines about a membership change.
 
 use super::moment::Moment;
+use super::requests;
 use super::statement::Statement;
 use crate::milestone::{Milestone, Reached, Reconfiguration, StepDownReason, has_uncommitted_configuration};
 use crate::raft::Voters;
+use crate::requests::Request;
 use crate::text::{Phrases, Sentence};
 use crate::tr;
 
-/// Says who has joined or left, or else who the voters are now.
-fn describe_change(phrases: Phrases, change: Reconfiguration) -> Sentence {
+/// Says who has joined or left, or else who the voters are now. A change that is not committed is still under way.
+fn describe_change(phrases: Phrases, change: Reconfiguration, is_committed: bool) -> Sentence {
     let changes = [
-        ("headline-now-voter", change.added_voters),
-        ("headline-no-longer-voter", change.removed_voters.without(change.added_learners)),
-        ("headline-now-learner", change.added_learners),
-        ("headline-learner-left", change.removed_learners),
+        (["headline-becoming-voter", "headline-now-voter"], change.added_voters),
+        (["headline-removing-voter", "headline-no-longer-voter"], change.removed_voters.without(change.added_learners)),
+        (["headline-becoming-learner", "headline-now-learner"], change.added_learners),
+        (["headline-removing-learner", "headline-learner-left"], change.removed_learners),
     ];
     let changes: Vec<_> = changes.into_iter().filter(|(_, nodes)| !nodes.is_empty()).collect();
-    match changes[..] {
-        [(message_id, nodes)] => phrases.about_nodes(message_id, nodes),
-        _ => phrases.about_nodes("headline-new-voters", change.voters.all()),
-    }
+    let ([under_way_id, done_id], nodes) = match changes[..] {
+        [only_change] => only_change,
+        _ => (["headline-changing-voters", "headline-new-voters"], change.voters.all()),
+    };
+    phrases.about_nodes(if is_committed { done_id } else { under_way_id }, nodes)
 }
 
 fn describe(moment: &Moment<'_>, reached: &Reached, change: Reconfiguration, is_committed: bool) -> Statement {
@@ -39,7 +42,7 @@ fn describe(moment: &Moment<'_>, reached: &Reached, change: Reconfiguration, is_
     } else {
         tr!("because-change-in-effect")
     };
-    Statement::of_result(describe_change(moment.phrases, change), reached).because(reason)
+    Statement::of_result(describe_change(moment.phrases, change, is_committed), reached).because(reason)
 }
 
 /// The configuration that has taken effect or been committed, while it is in use.
@@ -56,7 +59,9 @@ pub(super) fn new_configuration(moment: &Moment<'_>) -> Option<Statement> {
                 && sim.voters() == change.voters
                 && has_uncommitted_configuration(sim, leader) =>
         {
-            Some(describe(moment, reached, change, /* is_committed */ false))
+            let mut requests = moment.requests.iter().copied();
+            let open = requests.find(|open| open.node == leader && matches!(open.request, Request::Membership { .. }));
+            Some(requests::unless_blocked(moment, open, describe(moment, reached, change, /* is_committed */ false)))
         }
         Milestone::ConfigurationCommitted { change } if sim.voters() == change.voters => {
             Some(describe(moment, reached, change, /* is_committed */ true))

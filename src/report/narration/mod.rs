@@ -12,6 +12,7 @@ pub mod last_event;
 pub mod leadership;
 pub mod membership;
 pub mod moment;
+pub mod obstacles;
 pub mod reads;
 pub mod refusals;
 pub mod replication;

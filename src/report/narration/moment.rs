@@ -5,13 +5,13 @@ use super::statement::Statement;
 use crate::explain::stall::{Past, Stall, diagnose, without_quorum};
 use crate::explain::{Change, Headline, headline, majority_headline};
 use crate::milestone::{Milestone, Reached};
-use crate::moves::starts_something;
-use crate::raft::ReplicaSet;
+use crate::moves::{is_forced_timeout, starts_something};
+use crate::raft::{ReplicaId, ReplicaSet};
 use crate::report::changes::{SEARCHED_STEPS_MAX, last_notable_change};
 use crate::report::wording;
 use crate::requests::{OpenRequest, open_requests};
 use crate::session::Session;
-use crate::sim::{Mark, Sim};
+use crate::sim::{Mark, Placed, Sim};
 use crate::text::Phrases;
 
 /// Why the cluster makes no progress, if it makes none.
@@ -66,6 +66,16 @@ impl<'a> Moment<'a> {
             news: parts.into_iter().flat_map(|part| session.milestones(part)).collect(),
             start,
         }
+    }
+
+    pub fn last_move(&self) -> Option<Placed> {
+        self.session.past_actions().iter().rfind(|action| starts_something(action.command)).copied()
+    }
+
+    /// The node that the user's last move has timed out.
+    pub fn forced_candidate(&self) -> Option<ReplicaId> {
+        let command = self.last_move()?.command;
+        is_forced_timeout(command).then(|| command.place())
     }
 
     /// While a client writes periodically, headlines about single writes would change all the time.

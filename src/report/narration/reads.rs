@@ -33,7 +33,9 @@ pub(super) fn progress(moment: &Moment<'_>, reached: &Reached) -> Option<Stateme
         Milestone::ReadWaits { read, .. } => Some(requests::describe(moment.session, still_open(moment, read)?)),
         Milestone::ReadConfirmed { read } => {
             let text = tr!(for moment.phrases, "headline-read-confirmed", leader = language().who(read.held_by));
-            Some(Statement::new(text, Focus { request: Some(still_open(moment, read)?), ..Focus::on(Topic::Request) }))
+            let open = Some(still_open(moment, read)?);
+            let progress = Statement::new(text, Focus { request: open, ..Focus::on(Topic::Request) });
+            Some(requests::unless_blocked(moment, open, progress))
         }
         Milestone::ReadAnswered { request, value, basis, .. } => {
             let (node, result) = (language().who(request.node), read_result(request.key, value));

@@ -2,6 +2,7 @@
 
 use super::moment::Moment;
 use super::statement::Statement;
+use crate::cause::ResultQuestion;
 use crate::milestone::Milestone;
 use crate::raft::{AppendError, ChangeError, ClientResponse, RefusedRequest, RequestError};
 use crate::report::refusals::refusal_name;
@@ -30,6 +31,7 @@ fn reason(phrases: Phrases, request: RefusedRequest) -> Option<Sentence> {
         }
         RequestError::Change(ChangeError::Behind) => tr!("because-voter-behind"),
         RequestError::Change(ChangeError::Unreachable) => tr!("because-voter-silent"),
+        RequestError::Change(ChangeError::TimedOut) => tr!("because-change-timed-out"),
         RequestError::Change(ChangeError::Configured) => tr!("because-static-quorum"),
         _ => return None,
     })
@@ -55,16 +57,19 @@ pub(super) fn refused_move(moment: &Moment<'_>) -> Option<Statement> {
     }
     moment.latest_until(
         |_| true,
-        |reached| match reached.milestone {
-            Milestone::Refused { node, request } => {
-                let text = tr!("headline-clause", clause = refusal_name(node, request));
-                Some(Statement::plain(text).because(reason(moment.phrases, request)))
-            }
-            Milestone::ReadRefused { request } => {
-                let text = tr!("headline-read-refused", node = language().who(request.node)).capital();
-                Some(Statement::plain(text).because(read_reason(request.response)))
-            }
-            _ => None,
+        |reached| {
+            let (text, reason) = match reached.milestone {
+                Milestone::Refused { node, request } => {
+                    (tr!("headline-clause", clause = refusal_name(node, request)), reason(moment.phrases, request))
+                }
+                Milestone::ReadRefused { request } => {
+                    let text = tr!("headline-read-refused", node = language().who(request.node)).capital();
+                    (text, read_reason(request.response))
+                }
+                _ => return None,
+            };
+            let was_open = ResultQuestion::about_abandonment(moment.session, reached.position).is_some();
+            Some(if was_open { Statement::of_result(text, reached) } else { Statement::plain(text) }.because(reason))
         },
     )
 }

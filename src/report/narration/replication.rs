@@ -1,5 +1,6 @@
 //! The headline about a write that the leader has not committed yet: how far it has come, and what it still needs.
 
+use super::obstacles::block_reason;
 use super::statement::Statement;
 use super::write_names::{linked_name, write_name};
 use crate::cause::{Focus, Topic};
@@ -8,7 +9,7 @@ use crate::explain::{acknowledged, entry_on, holders, wiped_voters};
 use crate::milestone::LogEntry;
 use crate::raft::{Entry, Payload, ReplicaSet, Voters};
 use crate::report::wording;
-use crate::requests::{OpenRequest, Wait, committers};
+use crate::requests::{Block, Obstacles, OpenRequest, Wait, committers};
 use crate::session::Session;
 use crate::sim::Sim;
 use crate::text::Sentence;
@@ -71,7 +72,7 @@ fn describe_copies(session: &Session, voters: ReplicaSet, write: Sentence, count
     }
 }
 
-pub(super) fn uncommitted_write(session: &Session, open: OpenRequest, log_entry: &LogEntry) -> Statement {
+pub(super) fn uncommitted_write(session: &Session, open: OpenRequest, log_entry: &LogEntry, obstacles: &Obstacles) -> Statement {
     let (sim, phrases, leader) = (session.sim(), wording::phrases(session), open.node);
     let &LogEntry { offset, entry, .. } = log_entry;
     let (write, voters) = (linked_name(sim, offset, entry), committers(sim, leader));
@@ -104,5 +105,8 @@ pub(super) fn uncommitted_write(session: &Session, open: OpenRequest, log_entry:
         };
         (describe_copies(session, intact_voters, write, copies.len()), (!copies.is_empty()).then_some(reason))
     };
+    // Too few copies are the plainest sign of a missing majority.
+    let is_told_by_copies = obstacles.block == Some(Block::NoMajority) && !is_on_majority;
+    let reason = if is_told_by_copies { reason } else { block_reason(session, open, obstacles).or(reason) };
     statement(text).because(reason).with_lesson("write-done")
 }

@@ -1,88 +1,69 @@
-//! The headline about an [open request](crate::requests), whose reason says what that request is waiting for.
+//! The headline about an [open request](crate::requests), whose reason says what blocks that request, or else what
+//! it is waiting for.
 
 use super::moment::Moment;
+use super::obstacles::block_reason;
 use super::statement::Statement;
 use super::{replication, writes};
 use crate::cause::{Focus, Topic};
-use crate::explain::reach;
 use crate::explain::stall::Symptom;
 use crate::milestone::{LogEntry, Milestone, Reached};
-use crate::moves::starts_something;
-use crate::raft::{ReplicaId, ReplicaSet, Voters};
+use crate::raft::ReplicaId;
 use crate::report::wording::{self, language};
-use crate::requests::{OpenRequest, Request, Wait, latest_of_user, open_requests, reaches_majority};
+use crate::requests::{OpenRequest, Request, Wait, latest_of_user, open_requests};
 use crate::session::Session;
-use crate::sim::Sim;
 use crate::text::Sentence;
 use crate::tr;
 
 /// How many open requests a node's card names.
 const REQUESTS_ON_CARD_MAX: usize = 3;
 
-fn reaches_all(sim: &Sim, id: ReplicaId, nodes: ReplicaSet) -> bool {
-    reach(sim, id, Voters::new(nodes)) == nodes
-}
-
-fn read_reason(session: &Session, open: OpenRequest) -> Option<Sentence> {
+/// Says what must happen next for a read, a membership change or a transfer.
+fn next_step(session: &Session, open: OpenRequest) -> Option<Sentence> {
     let (phrases, node) = (wording::phrases(session), language().who(open.held_by));
-    Some(match open.wait {
+    let is_read = matches!(open.request, Request::Read(_));
+    if !is_read && !session.sim().settings().protocol.changes().is_empty() {
+        return None;
+    }
+    let step = match open.wait {
         Wait::ReadIndex => tr!("because-read-awaits-index", node = node),
         Wait::OwnTermCommit => tr!("because-read-awaits-commit", node = node),
-        Wait::Confirmation if reaches_majority(session.sim(), open.held_by) => {
-            tr!(for phrases, "because-read-awaits-confirmation", node = node)
-        }
-        Wait::Confirmation => tr!(for phrases, "because-read-unconfirmed", node = node),
+        Wait::Confirmation => tr!(for phrases, "because-read-awaits-confirmation", node = node),
         Wait::Apply => tr!("because-read-awaits-apply", node = node),
-        Wait::Copies { .. } => tr!("because-read-awaits-entry", node = node),
-        Wait::CatchUp { .. } | Wait::Takeover => return None,
-    })
-}
-
-/// The reason for a membership change or a transfer.
-fn change_reason(session: &Session, open: OpenRequest) -> Option<Sentence> {
-    let (sim, phrases, node) = (session.sim(), wording::phrases(session), language().who(open.node));
-    let awaited_nodes = match (open.wait, open.request) {
-        (Wait::CatchUp { nodes }, _) => nodes,
-        (_, Request::Transfer { to }) => ReplicaSet::only(to),
-        _ => ReplicaSet::default(),
-    };
-    let has_standard_rules = sim.settings().protocol.changes().is_empty();
-    Some(match open.wait {
-        _ if !reaches_all(sim, open.node, awaited_nodes) => {
-            let nodes = awaited_nodes.without(reach(sim, open.node, Voters::new(awaited_nodes)));
-            tr!("because-out-of-reach", node = node, nodes = phrases.nodes(nodes))
-        }
-        _ if !has_standard_rules => return None,
+        Wait::Copies { .. } if is_read => tr!("because-read-awaits-entry", node = node),
+        Wait::Copies { .. } => tr!("because-awaits-acknowledgements"),
         // A KRaft leader first asks the new voter which versions it supports.
         Wait::CatchUp { nodes } if phrases.terminology().pulls => {
             tr!("because-awaits-response", node = node, nodes = phrases.nodes(nodes))
         }
         Wait::CatchUp { nodes } => phrases.about_nodes("because-must-catch-up", nodes),
         Wait::Takeover => tr!("because-refuses-writes"),
-        Wait::OwnTermCommit => tr!("because-read-awaits-commit", node = node),
-        _ if open.lacks_only_new_voters(sim) => tr!("because-lacks-new-voters", node = node),
-        _ if !reaches_majority(sim, open.node) => tr!("because-lacks-majority", node = node),
-        _ => tr!("because-awaits-acknowledgements"),
-    })
+    };
+    Some(step.capital())
 }
 
-/// Says that a request is open, and what it is waiting for.
+/// Says that a request is open, and why.
 pub(crate) fn describe(session: &Session, open: OpenRequest) -> Statement {
-    let phrases = wording::phrases(session);
-    let (text, reason) = match (open.request, open.wait) {
-        (Request::Write(write), _) => return replication::uncommitted_write(session, open, &write),
-        (Request::Read(_), _) => (tr!("headline-read-waits"), read_reason(session, open)),
-        (Request::Membership { .. }, Wait::CatchUp { nodes }) => {
-            (phrases.about_nodes("headline-waits-to-vote", nodes), change_reason(session, open))
-        }
-        (Request::Membership { .. }, _) => (tr!("headline-change-waits"), change_reason(session, open)),
+    let (phrases, obstacles) = (wording::phrases(session), open.obstacles(session.sim()));
+    let text = match (open.request, open.wait) {
+        (Request::Write(write), _) => return replication::uncommitted_write(session, open, &write, &obstacles),
+        (Request::Read(_), _) => tr!("headline-read-waits"),
+        (Request::Membership { .. }, Wait::CatchUp { nodes }) => phrases.about_nodes("headline-waits-to-vote", nodes),
+        (Request::Membership { .. }, _) => tr!("headline-change-waits"),
         (Request::Transfer { to }, _) => {
-            let text = tr!("headline-transferring", leader = language().who(open.node), node = language().who(to));
-            (text.capital(), change_reason(session, open))
+            tr!("headline-transferring", leader = language().who(open.node), node = language().who(to)).capital()
         }
     };
-    let focus = Focus { request: Some(open), ..Focus::on(Topic::Request) };
-    Statement::new(text, focus).because(reason.map(Sentence::capital))
+    let reason = block_reason(session, open, &obstacles).or_else(|| next_step(session, open));
+    Statement::new(text, Focus { request: Some(open), ..Focus::on(Topic::Request) }).because(reason)
+}
+
+/// The headline for news that a request has advanced. While the request is blocked, it says that instead.
+pub(super) fn unless_blocked(moment: &Moment<'_>, open: Option<OpenRequest>, progress: Statement) -> Statement {
+    match open {
+        Some(open) if open.obstacles(moment.sim).is_blocked() => describe(moment.session, open),
+        _ => progress,
+    }
 }
 
 /// A write that can no longer commit is called lost instead.
@@ -109,7 +90,7 @@ pub(super) fn copied_write(moment: &Moment<'_>, reached: &Reached) -> Option<Sta
 /// majority is older news, so the request takes the place of that stall.
 pub(super) fn made_without_quorum(moment: &Moment<'_>) -> Option<Statement> {
     let (open, action) = latest_of_user(moment.session, &moment.requests)?;
-    let last_move = moment.session.past_actions().iter().rfind(|action| starts_something(action.command))?;
+    let last_move = moment.last_move()?;
     let has_no_quorum = moment.stall.is_some_and(|stall| stall.symptom == Symptom::CannotCommit);
     (has_no_quorum && last_move.step == action.step && !open.lacks_only_new_voters(moment.sim))
         .then(|| describe_outlook(moment, open))
@@ -127,12 +108,13 @@ pub(super) fn inherited_write(moment: &Moment<'_>) -> Option<Statement> {
     Some(describe(moment.session, *open))
 }
 
-/// The user's latest requests that are open at a node, for its card.
+/// The user's latest requests that are open at a node, and what blocks the last of them, for its card.
 pub(crate) fn at_node(session: &Session, id: ReplicaId) -> Vec<Sentence> {
-    let requests = open_requests(session.sim()).into_iter().rev().filter(|open| open.node == id);
-    let own_requests = requests.filter(|open| open.action(session).is_some());
-    let mut texts: Vec<_> = own_requests.take(REQUESTS_ON_CARD_MAX).map(|open| describe(session, open).text).collect();
+    let mut requests = open_requests(session.sim());
+    requests.retain(|open| open.node == id && open.action(session).is_some());
+    let latest_requests = &requests[requests.len().saturating_sub(REQUESTS_ON_CARD_MAX)..];
+    let mut texts: Vec<_> = latest_requests.iter().map(|&open| describe(session, open).text).collect();
     texts.dedup();
-    texts.reverse();
+    texts.extend(requests.last().and_then(|&open| block_reason(session, open, &open.obstacles(session.sim()))));
     texts
 }

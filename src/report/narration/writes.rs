@@ -110,7 +110,7 @@ pub(super) fn progress(moment: &Moment<'_>, reached: &Reached) -> Option<Stateme
 }
 
 pub(super) fn duplicate(moment: &Moment<'_>) -> Option<Statement> {
-    moment.latest_until(is_win, |reached| match reached.milestone {
+    moment.latest(|reached| match reached.milestone {
         Milestone::AppliedTwice { write } => {
             // Both entries are meant, so the name links to neither.
             let text = tr!("headline-applied-twice", write = write_text(write.entry.payload)?);

@@ -1,29 +1,52 @@
 //! The sentence in the *Why?* panel that says why some nodes did not hear from others, for example because of a
 //! partition or because their heartbeats were lost.
 
-use crate::cause::{Hop, Obstacle};
+use crate::cause::Hop;
 use crate::raft::{ReplicaSet, Traffic, Verdict};
 use crate::report::wording;
+use crate::requests::Obstacle;
 use crate::session::Session;
 use crate::text::Sentence;
 use crate::tr;
 
+/// The message with the noun for a lost message, and the name of the RPC if the noun includes it.
+fn noun(hop: &Hop) -> (&'static str, &'static str) {
+    let is_request = hop.summary.verdict == Verdict::Request;
+    match hop.summary.kind.rpc().unwrap_or_default() {
+        "RequestVote" | "Vote" | "PreVote" if is_request => ("unheard-vote-requests", ""),
+        "AppendEntries" if is_request && hop.summary.traffic() == Traffic::Heartbeats => ("unheard-heartbeats", ""),
+        "RequestVote" | "Vote" | "PreVote" | "AppendEntries" | "Fetch" if !is_request => ("unheard-responses", ""),
+        "" => ("unheard-messages", ""),
+        rpc if is_request => ("unheard-rpc-requests", rpc),
+        rpc => ("unheard-rpc-responses", rpc),
+    }
+}
+
 /// Counts the lost messages: "3 heartbeats", or "3 messages" if they are of several kinds.
-fn lost_messages_phrase(session: &Session, lost_messages: &[Hop]) -> Sentence {
-    // KRaft's followers pull from the leader, so its counterpart of a heartbeat is a Fetch.
-    let is_kraft = wording::words(session).pulls;
-    let noun_id = |hop: &Hop| match (hop.summary.traffic(), hop.summary.verdict, is_kraft) {
-        (Traffic::Heartbeats, Verdict::Request, false) => "unheard-heartbeats",
-        (Traffic::Heartbeats, Verdict::Request, true) => "unheard-fetches",
-        (Traffic::Votes, Verdict::Request, _) => "unheard-vote-requests",
-        (_, Verdict::Request, _) => "unheard-messages",
-        _ => "unheard-responses",
-    };
-    let shared_noun_id = lost_messages
-        .iter()
-        .map(noun_id)
-        .reduce(|shared_id, next_id| if shared_id == next_id { shared_id } else { "unheard-messages" });
-    tr!(shared_noun_id.unwrap_or("unheard-any-message"), count = lost_messages.len())
+fn lost_messages_phrase(lost_messages: &[Hop]) -> Sentence {
+    let shared_noun =
+        lost_messages.iter().map(noun).reduce(|shared, next| if shared == next { shared } else { ("unheard-messages", "") });
+    let (message_id, rpc) = shared_noun.unwrap_or(("unheard-any-message", ""));
+    tr!(message_id, count = lost_messages.len(), rpc = rpc)
+}
+
+/// A KRaft follower has only one Fetch at a time, so losing it costs a whole request timeout.
+fn is_one_fetch(lost_messages: &[Hop]) -> bool {
+    matches!(lost_messages, [hop] if hop.summary.kind.rpc() == Some("Fetch"))
+}
+
+/// Says that the user has dropped `count` messages, of which `lost_messages` matter to the chain.
+pub(super) fn drop_sentence(session: &Session, count: usize, lost_messages: &[Hop]) -> Sentence {
+    let phrases = wording::phrases(session);
+    let messages = tr!(
+        "unheard-route",
+        messages = lost_messages_phrase(lost_messages),
+        nodes = phrases.nodes(lost_messages.iter().map(|hop| hop.from).collect()),
+        to = phrases.nodes(lost_messages.iter().map(|hop| hop.to).collect())
+    );
+    let message_id = if count > lost_messages.len() { "unheard-dropped-among" } else { "unheard-dropped" };
+    let clause = tr!(message_id, messages = messages, count = count);
+    tr!(if is_one_fetch(lost_messages) { "unheard-fetch-retry" } else { "cause-verdict" }, verdict = clause)
 }
 
 /// Says how `obstacle` kept the messages of `senders` from reaching `receivers`.
@@ -33,8 +56,6 @@ pub(super) fn obstacle_sentence(
     [senders, receivers]: [ReplicaSet; 2],
     lost_messages: &[Hop],
 ) -> Sentence {
-    let is_one_fetch = wording::words(session).pulls
-        && matches!(lost_messages, [hop] if matches!(hop.summary.traffic(), Traffic::Heartbeats | Traffic::Entries));
     let message_id = match obstacle {
         Obstacle::Down => "unheard-down",
         Obstacle::Paused => "unheard-paused",
@@ -44,10 +65,12 @@ pub(super) fn obstacle_sentence(
         Obstacle::Unsynced => "unheard-unsynced",
         Obstacle::Partitioned => "unheard-partitioned",
         Obstacle::Blocked => "unheard-blocked",
-        Obstacle::Lost if is_one_fetch => "unheard-lost-fetch",
+        Obstacle::Dropped => return drop_sentence(session, lost_messages.len(), lost_messages),
+        Obstacle::Lost if is_one_fetch(lost_messages) => "unheard-lost-fetch",
         Obstacle::Lost => "unheard-lost",
         Obstacle::Unsent => "unheard-unsent",
         Obstacle::InFlight => "unheard-in-flight",
+        Obstacle::Held => "unheard-held",
     };
     let (phrases, count) = (wording::phrases(session), senders.len().max(receivers.len()));
     tr!(
@@ -55,7 +78,7 @@ pub(super) fn obstacle_sentence(
         nodes = phrases.nodes(senders),
         to = phrases.nodes(receivers),
         count = count,
-        messages = lost_messages_phrase(session, lost_messages),
+        messages = lost_messages_phrase(lost_messages),
         entries_word = phrases.terminology().entries
     )
 }

@@ -84,6 +84,25 @@ fn single_cause_verdict(blame: &Blame, replay_result: Sentence) -> Sentence {
     }
 }
 
+/// What the replays have shown some causes to bring about, as an infinitive. It can be less than the question asks
+/// about: a crash ends a leadership, but does not choose the successor.
+fn tested_effect(session: &Session, effect: Effect) -> Sentence {
+    let phrases = wording::phrases(session);
+    match effect {
+        Effect::Violation => tr!("effect-violation"),
+        Effect::Stall => tr!("effect-stall"),
+        Effect::NoQuorum => tr!("effect-no-quorum"),
+        Effect::Loss { entry } => tr!("effect-loss", entry = unambiguous_entry_name(session, entry)),
+        Effect::Wait { entry } => tr!("effect-wait", entry = unambiguous_entry_name(session, entry)),
+        Effect::Unanswered { .. } => tr!("effect-unanswered"),
+        Effect::NoTakeover { node } => tr!("effect-no-takeover", node = language().who(node)),
+        Effect::NotAdded { nodes } => tr!("effect-not-added", nodes = phrases.nodes(nodes)),
+        Effect::Election { node, term } => tr!("effect-election", node = language().who(node), term = phrases.term(term)),
+        Effect::Timeout { .. } => tr!("effect-timeout"),
+        Effect::StepDown { node, .. } => tr!("effect-step-down", node = language().who(node)),
+    }
+}
+
 /// The second sentence of an event in the chain, if it has one: a deviation or the verdict.
 #[must_use]
 pub fn remark(session: &Session, chain: &Chain, chain_link: &Link) -> Option<Sentence> {
@@ -114,19 +133,12 @@ pub fn remark(session: &Session, chain: &Chain, chain_link: &Link) -> Option<Sen
             return Some(tr!("cause-verdict", verdict = single_cause_verdict(blame, replay_result)).capital());
         }
         Claim::EachNeeded => tr!("cause-without-any", causes = causes, result = replay_result),
-        // The replays accept any election in the next few timeouts, not only the one in the chain.
-        Claim::AnySufficient(subset_size) if matches!(blame.effect, Effect::Timeout { .. }) => {
-            tr!("cause-any-suffice-election", size = subset_size, causes = causes, result = replay_result)
-        }
         Claim::AnySufficient(subset_size) => {
-            tr!("cause-any-suffice", size = subset_size, causes = causes, result = replay_result)
+            let effect = tested_effect(session, blame.effect);
+            tr!("cause-any-suffice", size = subset_size, causes = causes, effect = effect, result = replay_result)
         }
         Claim::Together => tr!("cause-without-all", causes = causes, result = replay_result),
-        Claim::Sufficient if let Effect::Election { node, term } = blame.effect => {
-            let (node_name, term) = (language().who(node), wording::phrases(session).term(term));
-            tr!("cause-suffices-election", causes = causes, node = node_name, term = term)
-        }
-        Claim::Sufficient => tr!("cause-suffices", causes = causes),
+        Claim::Sufficient => tr!("cause-suffices", causes = causes, effect = tested_effect(session, blame.effect)),
     };
     // A cause may have overwritten an earlier fault, as one partition replaces another. A replay without the cause does
     // not bring that fault back, and the verdict has to say so.
@@ -195,6 +207,7 @@ const fn result_rule(result: ResultQuestion, is_kraft: bool) -> Option<&'static 
     Some(match result {
         ResultQuestion::Retry(_) | ResultQuestion::Duplicate(_) => "cause-retry-reason",
         ResultQuestion::CatchUp { .. } => return None,
+        ResultQuestion::GivenUp(open) => return request_rule(open, is_kraft),
         ResultQuestion::Snapshot { .. } if is_kraft => "kraft-why-snapshot",
         ResultQuestion::Snapshot { .. } => "raft-why-install-snapshot",
         ResultQuestion::Configuration if is_kraft => "kraft-why-membership",

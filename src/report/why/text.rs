@@ -3,7 +3,7 @@
 
 use super::event::{describe, describe_fully, describe_note, describe_protection};
 use super::{factors, obstacles};
-use crate::cause::{Chain, EntryId, Event, Inquiry, Link, Loss, ResultQuestion, Topic, awaits_sync};
+use crate::cause::{Chain, EntryId, Event, Inquiry, Link, Loss, ResultQuestion, Topic};
 use crate::explain::{commits_older_by_count, entry_on};
 use crate::outcome::candidate_status::candidate_status;
 use crate::raft::{Payload, ReplicaId, ReplicaSet, RoleKind, Value};
@@ -12,7 +12,7 @@ use crate::report::narration::defeat::describe_defeat;
 use crate::report::narration::{requests, stall, violation};
 use crate::report::values::format_value;
 use crate::report::wording::{self, language};
-use crate::requests::{OpenRequest, Request};
+use crate::requests::{OpenRequest, Request, awaits_sync};
 use crate::session::Session;
 use crate::sim::{Command, Property};
 use crate::text::{Part, Referent, Sentence};
@@ -60,6 +60,14 @@ pub(super) fn unambiguous_entry_name(session: &Session, entry: EntryId) -> Sente
     if (0..log.end_offset()).any(has_same_name) { full_entry_name(session, entry) } else { entry_name(session, entry) }
 }
 
+fn request_noun(open: OpenRequest) -> Sentence {
+    match open.request {
+        Request::Transfer { .. } => tr!("cause-the-transfer"),
+        Request::Membership { .. } => tr!("cause-the-change"),
+        Request::Read(_) | Request::Write(_) => tr!("cause-the-read"),
+    }
+}
+
 fn request_question(open: OpenRequest) -> Sentence {
     match open.request {
         Request::Transfer { to } => tr!("why-transfer-waits", node = language().who(to)),
@@ -77,6 +85,9 @@ fn result_question(result: ResultQuestion) -> Sentence {
         ResultQuestion::CatchUp { node } => tr!("why-behind", node = language().who(node)),
         ResultQuestion::Snapshot { node } => tr!("why-snapshot-needed", node = language().who(node)),
         ResultQuestion::Configuration => tr!("why-configuration"),
+        ResultQuestion::GivenUp(open) => {
+            tr!("why-given-up", node = language().who(open.node), request = request_noun(open))
+        }
     }
 }
 
@@ -222,6 +233,7 @@ pub fn link_sentence(inquiry: &Inquiry, chain_link: &Link) -> Sentence {
             let statement = requests::describe(session, request);
             phrases.join([statement.text, statement.reason]).to_clause()
         }
+        Event::GaveUp { request } => tr!("cause-gives-up", node = node_name, request = request_noun(request)),
         Event::Leaderless => tr!("cause-leaderless"),
         Event::Voters { voters } => phrases.about_nodes("cause-voters", voters),
         Event::StartedElection { term, is_forced: true, .. } => {
@@ -391,6 +403,9 @@ pub fn link_sentence(inquiry: &Inquiry, chain_link: &Link) -> Sentence {
             }
         }
         // A link's `factor` is the fault, client request or unusual setting that it describes.
+        Event::Fault { actions, .. } if !chain_link.lost_hops.is_empty() => {
+            obstacles::drop_sentence(session, actions, &chain_link.lost_hops)
+        }
         Event::Fault { .. } | Event::Request { .. } | Event::Setting { .. } => {
             chain_link.factor.as_ref().map(|factor| factors::sentence(session, factor)).unwrap_or_default()
         }

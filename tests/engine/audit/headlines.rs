@@ -178,6 +178,10 @@ impl Claim<'_> {
         self.last_part().replace("record", "entry") == expected
     }
 
+    fn names_obstacle(&self) -> bool {
+        news::is_true_obstacle(self.sim, self.last_part()) == Some(true)
+    }
+
     fn are(&self, role: RoleKind) -> bool {
         self.nodes(0).len() > 1 && self.names_all(role)
     }
@@ -267,6 +271,10 @@ const HEADLINES: &[(&str, Check)] = &[
         let is_known =
             |node| node == leader || peers.iter().any(|peer| peer.id == id(node) && peer.matched > it.offset);
         write.has_quorum() && !write.is_old && !suffices(it.sim, &those(it.sim, is_known), &write.voter_sets, true)
+    }),
+    ("{*} has reached a majority. {*}.", |it| it.write().is_some_and(|write| write.has_quorum()) && it.names_obstacle()),
+    ("{*} has reached {n} (node|controller|voter)s?. {*}.", |it| {
+        it.write().is_some_and(|write| it.counts_copies(&write)) && it.names_obstacle()
     }),
     ("{*} is on a majority, but is not committed. It is from an earlier term, so it {*}.", |it| {
         it.has_consequence()

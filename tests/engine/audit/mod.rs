@@ -26,6 +26,7 @@ mod lengths;
 mod losses;
 mod moments;
 mod news;
+mod obstacles;
 mod omissions;
 mod outcomes;
 mod pauses;
@@ -189,6 +190,7 @@ fn reasons_are_true_after_mishaps_and_with_nodes_that_are_down_cut_off_or_absent
 fn headlines_about_reads_members_snapshots_and_retries_are_true() {
     let mut report = Report::default();
     let scenes = seeds(20).map(staging::successions).chain(seeds(120).map(staging::refusals));
+    let scenes = scenes.chain(seeds(40).map(staging::abandoned_kraft_leader));
     for run in seeds(200).map(staging::rest_of_the_paper).chain(scenes) {
         audit_headlines(run, &mut report);
     }

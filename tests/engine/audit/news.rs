@@ -36,6 +36,35 @@ fn start_of_news(session: &Session) -> u64 {
     last_move.map_or(0, |action| action.step + 1)
 }
 
+/// Whether a reason that names an obstacle is true. `None` for any other. Its first node is the one that waits.
+pub fn is_true_obstacle(sim: &Sim, reason: &str) -> Option<bool> {
+    let named: Vec<u8> = numbers(reason).into_iter().map(|node| node.try_into().expect("a node")).collect();
+    let is_linked =
+        |node, peer| peer == node || is_running(sim, peer) && delivers(sim, node, peer) && delivers(sim, peer, node);
+    let mut flights = sim.flights().filter(|(_, flight)| {
+        flight.message.summary().kind.rpc().is_some_and(|rpc| reason.starts_with(&format!("The {rpc} message")))
+    });
+    Some(if reason.contains("cannot reach a majority") {
+        let reached = voters_among(sim, named[0], &those(sim, |peer| is_linked(named[0], peer)));
+        !suffices(sim, &reached, &voter_sets(sim, named[0]), true)
+    } else if reason.ends_with("but cannot reach it") {
+        status(sim, named[0])?.leader.is_some_and(|leader| !is_linked(named[0], leader.0 + 1))
+    } else if reason.contains("cannot reach") {
+        named[1..].iter().all(|&peer| !is_linked(named[0], peer))
+    } else if reason.ends_with("is paused") {
+        sim.is_paused(id(named[0]))
+    } else if reason.ends_with(" stalled") {
+        named.iter().all(|&node| sim.stalled_until_us(id(node), sim.now_us()).is_some())
+    } else if reason.ends_with("is held") {
+        flights.any(|(_, flight)| flight.held.is_some())
+    } else if reason.ends_with("nobody will send it again") {
+        // The audit of obstacles shows that no such message comes.
+        true
+    } else {
+        return None;
+    })
+}
+
 impl Claim<'_> {
     fn nodes(&self, index: usize) -> Nodes {
         named_nodes(&self.parts[index])
@@ -148,17 +177,13 @@ impl Claim<'_> {
 
     /// Whether a reason for an open membership change or transfer is true. The first node that it names is the leader.
     fn explains_wait(&self, reason: &str) -> bool {
+        if let Some(is_true) = is_true_obstacle(self.sim, reason) {
+            return is_true;
+        }
         let (sim, named) = (self.sim, numbers(reason));
         let named: Vec<u8> = named.into_iter().map(|node| node.try_into().expect("a node")).collect();
-        let is_linked = |node, peer| is_running(sim, peer) && delivers(sim, node, peer) && delivers(sim, peer, node);
-        if reason.contains("cannot reach a majority") {
-            !self.reaches_majority(named[0])
-        } else if reason.contains("cannot reach") {
-            named[1..].iter().all(|&peer| !is_linked(named[0], peer))
-        } else if reason.contains("must first catch up") {
-            named.iter().all(|&node| is_running(sim, node))
-        } else if reason.contains("must first hear from") {
-            named[1..].iter().all(|&peer| is_linked(named[0], peer))
+        if reason.contains("must first catch up") || reason.contains("must first hear from") {
+            named.iter().all(|&node| status(sim, node).is_some() || sim.flights().any(|(key, _)| key.from == id(node)))
         } else if reason.contains("from its own term") {
             let last_committed = status(sim, named[0]).and_then(|status| status.committed?.checked_sub(1));
             last_committed
@@ -172,6 +197,11 @@ impl Claim<'_> {
         } else {
             reason == "A majority must first acknowledge the new configuration"
         }
+    }
+
+    /// A message that has left before a fault can still get past it.
+    fn has_messages_under_way(&self) -> bool {
+        self.sim.flights().next().is_some() || self.sim.ids().any(|node| self.sim.has_unfinished_work(node))
     }
 
     fn has_waiting_read(&self) -> bool {
@@ -234,13 +264,15 @@ impl Claim<'_> {
     /// Whether the first placeholder says truly who is a voter in the present configuration.
     fn describes_members(&self) -> bool {
         let (voters, named, sentence) = (nodes(self.sim.voters().all()), self.nodes(0), &self.parts[0]);
+        let says = |phrases: &[&str]| phrases.iter().any(|phrase| sentence.contains(phrase));
         let is_true = if sentence.starts_with("The ") {
             named == voters
-        } else if sentence.contains(" now a voter") || sentence.contains(" now voters") {
+        } else if says(&["no longer", "removed from"]) {
+            says(&["learner"]) || named.is_disjoint(&voters)
+        } else if says(&["voter"]) {
             named.is_subset(&voters)
         } else {
-            ["now a learner", "now learners", "no longer"].iter().any(|words| sentence.contains(words))
-                && (sentence.contains("no longer a learner") || named.is_disjoint(&voters))
+            says(&["learner"]) && named.is_disjoint(&voters)
         };
         self.sim.voters().both().is_none() && is_true
     }
@@ -321,7 +353,7 @@ const ABSENCES: &[(&str, Check)] = &[
     ("The read waits. A majority must first confirm that {nodes} is still the leader.", |it| {
         has_role(it.sim, it.node(0), RoleKind::Leader)
             && it.has_waiting_read()
-            && it.reaches_majority(it.node(0))
+            && (it.reaches_majority(it.node(0)) || it.has_messages_under_way())
             && !it.reads_are("Local")
     }),
     ("The read waits. {nodes} cannot reach a majority to confirm that it is still the leader.", |it| {
@@ -330,8 +362,9 @@ const ABSENCES: &[(&str, Check)] = &[
     ("{nodes} refused the read. It does not know who the leader is.", |it| {
         it.has_refused_read(|response| response == ClientResponse::NotLeader { leader: None })
     }),
-    ("{*}. The change takes effect at once, even before it is committed.", |it| {
-        it.describes_members() && it.has_uncommitted_configuration()
+    ("{*}. The leader already uses the new configuration, but has not committed it.", |it| {
+        let is_under_way = it.parts[0].contains(" being ") || it.parts[0].contains(" becoming ");
+        is_under_way && it.describes_members() && it.has_uncommitted_configuration()
     }),
     ("{*}. The change is committed, and a majority is {n} of {n} voters?.", |it| {
         let voters = nodes(it.sim.voters().all());
@@ -356,7 +389,7 @@ const REQUESTS: &[(&str, Check)] = &[
     ("{*} is applied only once. It was committed twice, but the client’s session reveals the duplicate.", |it| {
         it.is_committed_again()
     }),
-    ("The read waits. {nodes} must first ask the leader how much is committed.", |it| {
+    ("The read waits. {nodes} must first hear from the leader how much is committed.", |it| {
         has_role(it.sim, it.node(0), RoleKind::Follower)
     }),
     ("The read waits. {nodes} must first commit an entry from its own term.", |it| {
@@ -370,6 +403,7 @@ const REQUESTS: &[(&str, Check)] = &[
         applied < Some(it.sim.committed_log().end_offset())
     }),
     ("The read waits. It goes through the log, so {nodes} must first commit its entry.", |it| it.reads_are("Log")),
+    ("The read waits. {*}.", |it| it.has_waiting_read() && is_true_obstacle(it.sim, &it.parts[0]) == Some(true)),
     ("A majority has confirmed that {nodes} still leads.", |it| has_role(it.sim, it.node(0), RoleKind::Leader)),
     ("{nodes} answered the read with {*}. It first had a majority confirm that it is still the leader.", |it| {
         it.has_answered() && !it.reads_are("Local") && !it.reads_are("Log")
@@ -410,6 +444,7 @@ const REQUESTS: &[(&str, Check)] = &[
     ("{nodes} gave up the membership change. The new voter had not caught up.", |it| {
         it.has_failed_with(&["Behind", "TimedOut"])
     }),
+    ("{nodes} gave up the membership change. It did not finish in time.", |it| it.has_failed_with(&["TimedOut"])),
     ("{nodes} gave up the membership change. The new voter did not respond.", |it| {
         it.has_failed_with(&["Unreachable"])
     }),
@@ -485,23 +520,20 @@ pub fn audit(session: &Session, results: &Results, headline: &str, offset: Optio
     true
 }
 
-/// All but the rare sentences, which need a faulty disk, a changed rule or a narrow race, or which a more important
-/// headline hides in these scenes.
+/// Words of the sentences that the random scenes need not reach, each with the reason.
+const RARE: [(&str, &str); 7] = [
+    ("has lost", "it needs a disk that loses acknowledged entries, which the audit of disks has"),
+    ("taken a snapshot. The snapshot covers", "it needs a log that is kept after its snapshot, as with a slow disk"),
+    ("both the old and the new", "it needs an election during joint consensus, which `cases` has"),
+    ("stepped down. It is transferring", "the target's election is the headline, unless the target fails just then"),
+    ("refused the read. It is transferring", "only a read through the log is refused during a transfer"),
+    ("did not respond", "it needs the leader's request timeout to end before the timeout of the change"),
+    ("did not start an election", "the page offers no forced timeout for a node that is not a voter"),
+];
+
 pub fn expected() -> impl Iterator<Item = String> {
-    let rare_words = [
-        "has lost",
-        "taken a snapshot. The snapshot covers",
-        "both the old and the new",
-        "stepped down. It is transferring",
-        "Too few voters were fetching",
-        "still believe",
-        "refused the read. It is transferring",
-        "did not respond",
-        "did not start an election",
-        "change is not committed yet(?:",
-    ];
     let texts = [LEADERSHIP, REQUESTS, CATCHING_UP].into_iter().flatten().map(|&(text, _)| text.to_owned());
-    texts.filter(move |text| text != LEADERSHIP[0].0 && !rare_words.iter().any(|words| text.contains(words)))
+    texts.filter(move |text| text != LEADERSHIP[0].0 && !RARE.iter().any(|(words, _reason)| text.contains(words)))
 }
 
 pub fn expected_absences() -> impl Iterator<Item = String> {

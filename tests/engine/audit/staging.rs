@@ -338,7 +338,7 @@ pub fn refusals(seed: u64) -> Run {
     let mut lecture = Lecture::new(with_spare_node(random.pick(&Family::ALL), spare, seed), Pace::Button);
     lecture.time_out(1).deliver_all().write(1).deliver_all();
     let add_spare = Command::ChangeMembers { replica, change: MemberChange::Add, nodes: ReplicaSet::only(id(spare)) };
-    match random.below(6) {
+    match random.below(7) {
         0 => lecture
             .act(Command::Transfer { replica, to: Some(id(2)) })
             .drop_all()
@@ -348,9 +348,27 @@ pub fn refusals(seed: u64) -> Run {
         2 => lecture.act(add_spare).crash(spare),
         3 => lecture.time_out(spare),
         4 => lecture.crash(1).time_out(2).deliver_all(),
+        5 => {
+            let removal = Command::ChangeMembers { replica, change: MemberChange::Remove, nodes: ReplicaSet::only(id(2)) };
+            lecture.partition(&[1]).act(removal)
+        }
         _ => lecture.partition(&[1]),
     };
     lecture.session.run_ms(12_000);
+    lecture.session.run()
+}
+
+/// A KRaft leader loses its followers while they keep fetching, or crashes just before a forced timeout.
+pub fn abandoned_kraft_leader(seed: u64) -> Run {
+    let mut lecture = Lecture::new(Run::of(Family::KRaft).at_start(seed), Pace::Button);
+    lecture.time_out(1).deliver_all();
+    if seed % 2 == 0 {
+        lecture.crash(1).time_out(2).deliver_all();
+    } else {
+        // The others elect a successor first, so no stall hides the resignation.
+        lecture.partition(&[1]).session.run_ms(1_500);
+        lecture.heal().partition(&[1]).session.run_ms(8_000);
+    }
     lecture.session.run()
 }
 

@@ -116,7 +116,7 @@ fn a_decreased_term_or_high_watermark_names_its_node() {
 
 #[test]
 fn an_inactive_setting_is_not_a_cause_beside_a_sufficient_fault() {
-    check(9320, &["The partition would suffice"], &["apply"]);
+    check(9320, &["the partition would suffice"], &["apply"]);
     check(9332, &["the partition would suffice"], &["stall"]);
 }
 

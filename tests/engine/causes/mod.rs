@@ -177,7 +177,7 @@ fn faults_that_would_each_suffice_are_named_together() {
     let chain = causes(&session, Some(Topic::Leader)).unwrap();
     assert_eq!((named(&session, &chain), &chain["blame"]["code"]), (vec![6_000, 6_010], &"each_sufficient".into()));
     assert!(
-        text(&chain).contains("Of the partition and the crash of node 1, each would suffice alone;"),
+        text(&chain).contains("Of the partition and the crash of node 1, each would suffice alone to "),
         "{}",
         text(&chain)
     );

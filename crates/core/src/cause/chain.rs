@@ -7,7 +7,7 @@
 use super::deviation::{Difference, LeaderProtection};
 use super::factor::{Factor, FactorKind};
 use crate::raft::{AnyKind, AnyNote, Entry, LogEnd, MessageSummary, Payload, ReplicaId, ReplicaSet};
-use crate::requests::OpenRequest;
+use crate::requests::{Obstacle, OpenRequest};
 use serde::Serialize;
 
 /// The number of sentences to which a chain is shortened. Each link is one sentence, and so is each remark. Causes and
@@ -140,24 +140,6 @@ pub struct Response {
     pub term: u32,
 }
 
-/// Why a message did not come.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
-#[serde(rename_all = "snake_case")]
-pub enum Obstacle {
-    Down,
-    Paused,
-    Syncing,
-    Applying,
-    WritingSnapshot,
-    /// A sync in the background has not ended.
-    Unsynced,
-    Partitioned,
-    Blocked,
-    Lost,
-    InFlight,
-    Unsent,
-}
-
 /// A setting of the protocol that contributes to the outcome. It is fixed for the whole run, so the run cannot be
 /// replayed without it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
@@ -217,6 +199,12 @@ pub enum Event {
     },
     /// A read, a membership change or a leadership transfer is still open.
     Pending {
+        #[serde(skip)]
+        request: OpenRequest,
+    },
+    /// The node has given up such a request. It is serialised as `other`.
+    #[serde(rename = "other")]
+    GaveUp {
         #[serde(skip)]
         request: OpenRequest,
     },

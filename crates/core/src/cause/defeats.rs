@@ -3,7 +3,7 @@
 //! rival, or never answered.
 
 use super::builder::{Builder, CONTEXT, DETAIL, ESSENTIAL};
-use super::chain::{Event, Hop, Obstacle};
+use super::chain::{Event, Hop};
 use super::deviation::LeaderProtection;
 use super::factor::{Clue, FactorKind};
 use super::journal::{ANY_STEP, Change, Fact, Journal, is_rejection};
@@ -192,7 +192,7 @@ impl<'a> Builder<'a> {
                 });
             self.add_obstacles(
                 &period,
-                findings.filter(|finding| has_timed_out || finding.obstacle != Obstacle::InFlight).collect(),
+                findings.filter(|finding| has_timed_out || !finding.obstacle.is_delay()).collect(),
             );
         }
         // Whatever delays the requests gives a rival time to take the votes.

@@ -6,10 +6,10 @@
 //! is an event of the journal, and a [`Hop`] is a delivered message.
 
 use super::builder::{Builder, CONTEXT, DETAIL, ESSENTIAL};
-use super::chain::{EntryId, Event, Hop, Loss, Obstacle, Premise, Response};
+use super::chain::{EntryId, Event, Hop, Loss, Premise, Response};
 use super::factor::{Clue, FactorKind};
 use super::journal::{Change, Fact, writes_key};
-use super::obstacles::awaits_sync;
+use crate::requests::awaits_sync;
 use crate::explain::{entry_on, holders};
 use crate::milestone::{Milestone, ReadBasis};
 use crate::raft::{Payload, Replica, ReplicaId, ReplicaSet, Verdict};
@@ -280,7 +280,7 @@ impl<'a> Builder<'a> {
                 .iter()
                 .any(|link| matches!(link.event, Event::Unheard { obstacle, .. } if obstacle == new_obstacle))
         };
-        let finding = finding.filter(|finding| finding.obstacle != Obstacle::InFlight && is_new(finding.obstacle));
+        let finding = finding.filter(|finding| !finding.obstacle.is_delay() && is_new(finding.obstacle));
         self.add_obstacles(&period, finding.into_iter().collect());
     }
 

@@ -128,17 +128,17 @@ impl Inquiry {
         self.focus.topic != topic || self.focus.offset.is_none_or(|offset| offset == entry.offset)
     }
 
-    /// The open write that the headline names, or else the first one of the leader, with the node that holds it.
-    fn uncommitted_write(&self) -> Option<(ReplicaId, EntryId)> {
+    /// The open write that the headline names, or else the first one of the leader, with its entry.
+    fn uncommitted_write(&self) -> Option<(OpenRequest, EntryId)> {
         let (sim, focused_node) = (self.session.sim(), self.focus.request.map(|open| open.node));
         let leader =
             focused_node.filter(|_| self.focus.topic == Topic::Uncommitted).or(sim.leader().map(|(id, _)| id))?;
         let mut writes =
             self.requests.iter().filter(|open| open.node == leader).filter_map(|open| match open.request {
-                Request::Write(write) => Some(EntryId::new(write.offset, write.entry)),
+                Request::Write(write) => Some((*open, EntryId::new(write.offset, write.entry))),
                 _ => None,
             });
-        Some((leader, writes.find(|&entry| self.matches_focus(Topic::Uncommitted, entry))?))
+        writes.find(|&(_, entry)| self.matches_focus(Topic::Uncommitted, entry))
     }
 
     /// Whether the lost election of [`Topic::Defeat`] is a pre-vote.
@@ -308,8 +308,8 @@ impl Inquiry {
             }
             Topic::Leader => return builder.explain_leader(fact?),
             Topic::Uncommitted => {
-                let (leader, entry) = self.uncommitted_write()?;
-                return builder.explain_uncommitted(leader, entry);
+                let (request, entry) = self.uncommitted_write()?;
+                return builder.explain_uncommitted(request, entry);
             }
             Topic::Request => return builder.explain_request(self.request()?),
             Topic::Result => {

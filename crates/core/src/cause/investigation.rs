@@ -7,11 +7,12 @@
 
 use super::blame::{CauseSearch, Progress, REPLAYED_EVENTS_MAX};
 use super::builder::{Builder, CONTEXT, ESSENTIAL};
-use super::chain::{Blame, Chain, Effect, Event, Link, Obstacle, Remark, SENTENCES_MAX, Topic};
+use super::chain::{Blame, Chain, Effect, Event, Hop, Link, Remark, SENTENCES_MAX, Topic};
 use super::endings::Endings;
 use super::factor::{Factor, FactorKind};
 use super::interruptions::InterruptionSearch;
 use super::replay::Replay;
+use crate::requests::Obstacle;
 use crate::session::Session;
 
 /// A chain, with the search for its causes.
@@ -29,10 +30,26 @@ pub struct Investigation {
     interruption_search: Option<InterruptionSearch>,
 }
 
+/// Takes the messages that the user has dropped by `factor` out of the links that report them as missing.
+fn take_dropped_hops(links: &mut [Link], factor: &Factor) -> Vec<Hop> {
+    let mut dropped_hops = Vec::new();
+    for link in links {
+        if let Event::Unheard { obstacle: Obstacle::Dropped, nodes, to, messages, .. } = &mut link.event {
+            let is_by_factor = |hop: &mut Hop| factor.parts.iter().any(|part| part.step == hop.delivered_step);
+            dropped_hops.extend(link.lost_hops.extract_if(.., is_by_factor));
+            *nodes = link.lost_hops.iter().map(|hop| hop.from).collect();
+            *to = link.lost_hops.iter().map(|hop| hop.to).collect();
+            *messages = link.lost_hops.len();
+        }
+    }
+    dropped_hops
+}
+
 /// The link that shows a factor, which is added if there is none. Links that say the same less precisely are removed.
 fn find_or_add_link<'a>(links: &'a mut Vec<Link>, factor: &Factor) -> &'a mut Link {
     let (kind, step, nodes) = (factor.kind, factor.step(), factor.nodes());
-    let mut weight = CONTEXT;
+    let dropped_hops = take_dropped_hops(links, factor);
+    let mut weight = if dropped_hops.is_empty() { CONTEXT } else { ESSENTIAL };
     for link in links.iter_mut() {
         // "Node 1 crashes" says more than "node 1 is down".
         if let Event::Unheard { obstacle, nodes: unheard_nodes, .. } = &mut link.event
@@ -67,6 +84,7 @@ fn find_or_add_link<'a>(links: &'a mut Vec<Link>, factor: &Factor) -> &'a mut Li
         links.insert(index, Link::of_factor(factor, weight));
         index
     });
+    links[index].lost_hops.extend(dropped_hops);
     &mut links[index]
 }
 
@@ -168,9 +186,13 @@ impl Investigation {
     /// Replaces the provisional chain with one that shows the established causes.
     fn mark_causes(&mut self, blame: Blame) {
         let mut links = std::mem::take(&mut self.links);
-        links.retain(|link| link.factor.as_ref().is_none_or(|factor| !blame.causes.contains(factor)));
+        let is_of_cause = |link: &mut Link| link.factor.as_ref().is_some_and(|factor| blame.causes.contains(factor));
+        let earlier_links: Vec<Link> = links.extract_if(.., is_of_cause).collect();
         for (number, factor) in (1..).zip(&blame.causes) {
             let link = find_or_add_link(&mut links, factor);
+            if let Some(earlier_link) = earlier_links.iter().find(|link| link.factor.as_ref() == Some(factor)) {
+                link.lost_hops.extend(&earlier_link.lost_hops);
+            }
             (link.is_cause, link.weight) = (true, ESSENTIAL);
             // The sentence about the replays' result follows the last cause.
             link.remark = (number == blame.causes.len()).then_some(Remark::Blame);

@@ -46,7 +46,7 @@ mod waiting;
 pub use blame::REPLAYED_EVENTS_MAX;
 pub use builder::main_input;
 pub use chain::{
-    Blame, Chain, Claim, Effect, EntryId, Event, Hop, Link, Loss, Obstacle, Premise, Remark, Response, SENTENCES_MAX,
+    Blame, Chain, Claim, Effect, EntryId, Event, Hop, Link, Loss, Premise, Remark, Response, SENTENCES_MAX,
     Topic,
 };
 pub use deviation::{Difference, LeaderProtection, Variable};
@@ -54,5 +54,4 @@ pub use factor::{Factor, FactorKind, Part};
 pub use inquiry::{Focus, Inquiry};
 pub use investigation::Investigation;
 pub use journal::EVENTS_MAX;
-pub use obstacles::awaits_sync;
 pub use results::ResultQuestion;

@@ -5,13 +5,18 @@
 //! one peer, and [`Builder::add_obstacles`] adds the results to the [chain of causes](super::Chain). In that chain, a
 //! *link* is one sentence, a [`Hop`] is one message, and a *factor* is a fault or setting that may be to blame. A
 //! *clue* says which kinds of factor to look for, where and when.
+//!
+//! An open request brings its own [`Obstacles`]. For those, the period supplies only the messages that were lost.
 
 use super::builder::{Builder, ESSENTIAL};
-use super::chain::{Event, Hop, Obstacle};
+use super::chain::{Event, Hop};
 use super::factor::FactorKind;
 use crate::moves::series_at;
 use crate::raft::{Family, ReplicaId, ReplicaSet, Traffic, Verdict};
-use crate::sim::{Command, SendOutcome, Sim, TraceEventKind, WorkKind};
+use crate::requests::{
+    AwaitedPeer, Obstacle, Obstacles, PlacedObstacle, flight_obstacle, network_obstacle, node_obstacle,
+};
+use crate::sim::{Command, SendOutcome, Sim, TraceEventKind};
 use std::ops::Range;
 
 /// Only this many of the latest events are examined.
@@ -26,19 +31,6 @@ pub(super) enum AwaitedMessage {
     Heartbeat,
     /// A node waited for the response to its request, so both directions matter.
     Exchange,
-    /// The leader's entry has yet to reach the peer. Only the nodes' present states matter, not their past outages.
-    Delivery,
-    /// Like `Delivery`, but the peer has the entry, and its acknowledgement has yet to reach the leader.
-    Response,
-    /// The leader has yet to sync an entry that the peer lacks, so only lasting obstacles of the peer matter.
-    LeaderSync,
-}
-
-/// Whether a node has an entry in its log, but must still sync it before it can send or acknowledge it. A node that
-/// syncs only at intervals does not wait.
-pub fn awaits_sync(sim: &Sim, id: ReplicaId, offset: u64) -> bool {
-    sim.sync_interval_us(id) == 0
-        && sim.first_unsynced(id, sim.now_us()).is_some_and(|first_unsynced| first_unsynced <= offset)
 }
 
 /// A state in which a node sends nothing, with the step at which it was first seen and its total duration in a period.
@@ -70,29 +62,6 @@ pub(super) struct Period {
     sim_at_end: Sim,
 }
 
-/// What keeps a node from sending now.
-fn node_obstacle(sim: &Sim, id: ReplicaId) -> Option<Obstacle> {
-    if sim.replica(id).is_none() {
-        return Some(Obstacle::Down);
-    }
-    if sim.is_paused(id) {
-        return Some(Obstacle::Paused);
-    }
-    let work = sim.has_unfinished_work(id).then(|| sim.node_work(id, sim.now_us()))?;
-    Some(match work.busy.map(|task| task.kind) {
-        Some(WorkKind::Apply) => Obstacle::Applying,
-        Some(WorkKind::Snapshot) => Obstacle::WritingSnapshot,
-        Some(_) => Obstacle::Syncing,
-        None => work.background_sync.map(|_| Obstacle::Unsynced)?,
-    })
-}
-
-/// The partition or blocked link that stops messages in one direction.
-fn network_obstacle(sim: &Sim, [from, to]: [ReplicaId; 2]) -> Option<Obstacle> {
-    let obstacle = if sim.groups().are_apart(from, to) { Obstacle::Partitioned } else { Obstacle::Blocked };
-    (from != to && sim.is_blocked(from, to)).then_some(obstacle)
-}
-
 /// The factors that can produce an obstacle.
 pub(super) const fn possible_causes(obstacle: Obstacle) -> &'static [FactorKind] {
     match obstacle {
@@ -103,9 +72,9 @@ pub(super) const fn possible_causes(obstacle: Obstacle) -> &'static [FactorKind]
         Obstacle::WritingSnapshot => &[FactorKind::SnapshotTime, FactorKind::DiskStall],
         Obstacle::Partitioned => &[FactorKind::Partition],
         Obstacle::Blocked => &[FactorKind::BlockedLinks],
-        Obstacle::Lost => &[FactorKind::MessageLoss, FactorKind::DroppedMessages],
+        Obstacle::Lost | Obstacle::Dropped => &[FactorKind::MessageLoss, FactorKind::DroppedMessages],
         Obstacle::Unsent => &[],
-        Obstacle::InFlight => &[FactorKind::Latency, FactorKind::HeldMessage, FactorKind::DelayedMessage],
+        Obstacle::InFlight | Obstacle::Held => &[FactorKind::Latency, FactorKind::HeldMessage, FactorKind::DelayedMessage],
     }
 }
 
@@ -147,79 +116,67 @@ impl Period {
         is_silent.then_some(Finding { obstacle: Obstacle::Unsent, endpoints, step: self.steps.end })
     }
 
+    const fn finding_at_end(&self, PlacedObstacle { obstacle, endpoints }: PlacedObstacle) -> Finding {
+        Finding { obstacle, endpoints, step: self.steps.end }
+    }
+
+    /// Whether a message in one direction takes longer than the whole period.
+    fn is_slow(&self, [from, to]: [ReplicaId; 2]) -> bool {
+        self.length_us > 0 && u64::from(self.sim_at_end.link(from, to).latency_min_us) > self.length_us
+    }
+
+    /// The most frequent way in which messages were lost in these directions. On a link that is too slow, they would
+    /// have been late anyway, so `delay` is the better explanation there.
+    fn main_loss(&self, directions: &[[ReplicaId; 2]], delay: Option<Finding>) -> Option<Finding> {
+        let count_similar = |(obstacle, hop): &&(Obstacle, Hop)| {
+            let is_similar = |(other_obstacle, other_hop): &&(Obstacle, Hop)| {
+                (*other_obstacle, other_hop.from, other_hop.to) == (*obstacle, hop.from, hop.to)
+            };
+            self.lost_messages.iter().filter(is_similar).count()
+        };
+        let losses = self.lost_messages.iter().filter(|(_, hop)| directions.contains(&[hop.from, hop.to]));
+        let (obstacle, hop) = *losses.take(LOSSES_MAX).max_by_key(count_similar)?;
+        let loss = Finding { obstacle, endpoints: [hop.from, hop.to], step: hop.delivered_step };
+        let is_late_anyway = matches!(obstacle, Obstacle::Lost | Obstacle::Dropped) && self.is_slow(loss.endpoints);
+        Some(delay.filter(|_| is_late_anyway).unwrap_or(loss))
+    }
+
+    /// The obstacles that a request has at the end of the period. If no fault is in the way of a peer, its lost messages
+    /// say more than one that is still in flight.
+    pub fn request_findings(&self, obstacles: &Obstacles) -> Vec<Finding> {
+        let finding_for = |peer: &AwaitedPeer| {
+            let finding = peer.obstacle.map(|placed| self.finding_at_end(placed));
+            if finding.is_some_and(|finding| finding.obstacle != Obstacle::InFlight) {
+                return finding;
+            }
+            self.main_loss(&[[self.leader, peer.id], [peer.id, self.leader]], finding).or(finding)
+        };
+        let own_finding = obstacles.own.map(|placed| self.finding_at_end(placed));
+        own_finding.into_iter().chain(obstacles.peers.iter().filter_map(finding_for)).collect()
+    }
+
     /// The main obstacle between the leader and one peer. Each closure looks for one kind of obstacle, and they are
     /// tried from the most convincing to the least.
     pub fn main_obstacle(&self, peer: ReplicaId, awaited: AwaitedMessage) -> Option<Finding> {
-        let (leader, end_step) = (self.leader, self.steps.end);
+        let leader = self.leader;
         // A KRaft node can send messages to itself, but never depends on them.
         if peer == leader {
             return self.final_outage(leader);
         }
         // A heartbeat travels only from the leader to the peer.
         let directions = &[[leader, peer], [peer, leader]][..if awaited == AwaitedMessage::Heartbeat { 1 } else { 2 }];
-        let finding_at_end = |endpoints, obstacle| Finding { obstacle, endpoints, step: end_step };
-        let most_frequent_loss = || {
-            let is_relevant = |hop: &Hop| directions.contains(&[hop.from, hop.to]);
-            let count_similar = |(obstacle, hop): &&(Obstacle, Hop)| {
-                self.lost_messages
-                    .iter()
-                    .filter(|(loss_obstacle, other_hop)| {
-                        (*loss_obstacle, other_hop.from, other_hop.to) == (*obstacle, hop.from, hop.to)
-                    })
-                    .count()
-            };
-            let (obstacle, hop) = *self
-                .lost_messages
-                .iter()
-                .filter(|(_, hop)| is_relevant(hop))
-                .take(LOSSES_MAX)
-                .max_by_key(count_similar)?;
-            Some(Finding { obstacle, endpoints: [hop.from, hop.to], step: hop.delivered_step })
-        };
         let blocked_link = || {
-            directions
-                .iter()
-                .find_map(|&endpoints| Some(finding_at_end(endpoints, network_obstacle(&self.sim_at_end, endpoints)?)))
-        };
-        // If one particular message is still awaited, this node has to send it.
-        let sender = match awaited {
-            AwaitedMessage::Delivery | AwaitedMessage::LeaderSync => Some(leader),
-            AwaitedMessage::Response => Some(peer),
-            AwaitedMessage::Heartbeat | AwaitedMessage::Exchange => None,
+            directions.iter().find_map(|&endpoints| {
+                let obstacle = network_obstacle(&self.sim_at_end, endpoints)?;
+                Some(self.finding_at_end(PlacedObstacle { obstacle, endpoints }))
+            })
         };
         let message_in_flight = || {
             let flights = self.sim_at_end.flights().filter(|(key, _)| directions.contains(&[key.from, key.to]));
-            // The oldest message, preferably from that sender.
-            let (key, _) = flights.min_by_key(|(key, flight)| (Some(key.from) != sender, flight.sent_us))?;
-            // Messages to a paused node stay in flight until it resumes.
-            self.final_pause(key.to).or(Some(finding_at_end([key.from, key.to], Obstacle::InFlight)))
+            let (key, flight) = flights.min_by_key(|(_, flight)| flight.sent_us)?;
+            Some(self.finding_at_end(flight_obstacle(&self.sim_at_end, key, flight)))
         };
-        // On a link that is too slow, a message that was lost would have been late anyway.
-        let is_slow = |[from, to]: [ReplicaId; 2]| {
-            self.length_us > 0 && u64::from(self.sim_at_end.link(from, to).latency_min_us) > self.length_us
-        };
-        let message_loss = || {
-            most_frequent_loss().map(|finding| {
-                message_in_flight()
-                    .filter(|_| finding.obstacle == Obstacle::Lost && is_slow(finding.endpoints))
-                    .unwrap_or(finding)
-            })
-        };
-        // A message that is still awaited is held up by the present state. Otherwise the whole period counts.
-        if sender.is_some() {
-            let final_outage = |id| self.final_outage(id);
-            let stopped_peer = final_outage(peer).filter(|finding| finding.obstacle == Obstacle::Down);
-            if awaited == AwaitedMessage::LeaderSync {
-                return stopped_peer.or_else(blocked_link).or_else(|| self.final_pause(peer));
-            }
-            let leader_outage = || final_outage(leader).filter(|finding| finding.obstacle != Obstacle::Unsynced);
-            return stopped_peer
-                .or_else(blocked_link)
-                .or_else(|| final_outage(peer))
-                .or_else(leader_outage)
-                .or_else(message_loss)
-                .or_else(message_in_flight);
-        }
+        let message_loss = || self.main_loss(directions, message_in_flight());
         // A busy disk or state machine explains nothing on a link that was blocked all along.
         let is_cut_off = directions.iter().any(|&endpoints| {
             network_obstacle(&self.sim_at_start, endpoints).and(network_obstacle(&self.sim_at_end, endpoints)).is_some()
@@ -238,9 +195,8 @@ impl Period {
                 self.outages.iter().filter(is_relevant).filter(is_long).max_by_key(|outage| outage.total_us)?;
             Some(Finding { obstacle: outage.obstacle, endpoints: [outage.node; 2], step: outage.step })
         };
-        let late_message = || {
-            message_in_flight().filter(|finding| finding.obstacle == Obstacle::InFlight && is_slow(finding.endpoints))
-        };
+        let late_message =
+            || message_in_flight().filter(|finding| finding.obstacle.is_delay() && self.is_slow(finding.endpoints));
         // While the clock stands still, an outage has no length.
         let stopped_node =
             || if self.length_us == 0 { self.final_stop(peer).or_else(|| self.final_stop(leader)) } else { None };
@@ -271,7 +227,7 @@ impl Builder<'_> {
         let (obstacle, delivered_step) = match series.map(|series| (series.main_action(), series.end())) {
             Some((Command::Partition { .. }, end)) => (Obstacle::Partitioned, end),
             Some((Command::SetCut { .. }, end)) => (Obstacle::Blocked, end),
-            _ => (Obstacle::Lost, step),
+            _ => (Obstacle::Dropped, step),
         };
         (obstacle, Hop { delivered_step, ..hop })
     }
@@ -279,6 +235,11 @@ impl Builder<'_> {
     /// Replays `steps`, and collects the nodes' outages and the sent and lost messages. `leader` may also be a
     /// candidate.
     pub fn period(&self, leader: ReplicaId, steps: Range<u64>) -> Period {
+        self.period_of_rpc(leader, steps, None)
+    }
+
+    /// The same, with the lost messages of only one RPC, or else with all but those for clients.
+    pub fn period_of_rpc(&self, leader: ReplicaId, steps: Range<u64>, rpc: Option<&str>) -> Period {
         let journal = self.journal;
         let steps = steps.start.max(steps.end.saturating_sub(EVENTS_MAX)).max(journal.start).min(steps.end)..steps.end;
         let (mut outages, mut lost_messages, mut sent_messages) = (Vec::<Outage>::new(), Vec::new(), Vec::<Hop>::new());
@@ -300,7 +261,6 @@ impl Builder<'_> {
                             Hop { from: event.replica, to, number, sent_step: step, delivered_step: step, summary };
                         sent_messages.push(hop);
                         match outcome {
-                            _ if summary.traffic() == Traffic::Clients => {}
                             SendOutcome::Lost => lost_messages.push((Obstacle::Lost, hop)),
                             SendOutcome::Cut => lost_messages
                                 .extend(network_obstacle(sim, [hop.from, to]).map(|obstacle| (obstacle, hop))),
@@ -315,6 +275,9 @@ impl Builder<'_> {
                     _ => {}
                 }
             }
+        });
+        lost_messages.retain(|(_, Hop { summary, .. })| {
+            rpc.map_or(summary.traffic() != Traffic::Clients, |rpc| summary.kind.rpc() == Some(rpc))
         });
         let length_us = journal.time_us(steps.end + 1) - journal.time_us(steps.start);
         Period {
@@ -369,7 +332,7 @@ impl Builder<'_> {
                 }
                 // An obstacle found at the end of the period points only to faults that are active then. A message in
                 // flight is the exception: it may have been delayed at any time in the period.
-                let start_step = if finding.step == period.steps.end && obstacle != Obstacle::InFlight {
+                let start_step = if finding.step == period.steps.end && !obstacle.is_delay() {
                     finding.step
                 } else {
                     period.steps.start

@@ -1,5 +1,5 @@
 //! Explains the results that have no topic of their own: a retry, a write that was committed twice, a node that had to
-//! catch up, and a new configuration.
+//! catch up, a new configuration, and a request that was given up.
 
 use super::builder::{Builder, CONTEXT, ESSENTIAL};
 use super::chain::{EntryId, Event};
@@ -8,8 +8,8 @@ use super::journal::Change;
 use super::waiting::STOPPING_FAULTS;
 use crate::explain::{entry_on, stored_log};
 use crate::milestone::{LogEntry, Milestone, Retry};
-use crate::raft::{Payload, ReplicaId};
-use crate::requests::reaches_majority;
+use crate::raft::{ChangeError, Payload, RefusedRequest, ReplicaId, RequestError};
+use crate::requests::{OpenRequest, Request, open_requests, reaches_majority};
 use crate::session::Session;
 use crate::sim::{ClientNote, Command, TraceEventKind, client_id};
 
@@ -40,11 +40,43 @@ pub enum ResultQuestion {
         node: ReplicaId,
     },
     Configuration,
+    /// A node has given up this request, which was open until then.
+    GivenUp(OpenRequest),
+}
+
+/// Whether a milestone says that an open request has ended without success.
+fn ends(milestone: &Milestone, open: &OpenRequest) -> bool {
+    match (milestone, open.request) {
+        (Milestone::ReadRefused { request }, Request::Read(read)) => request.ticket == read.ticket,
+        (Milestone::Refused { node, request }, _) if *node == open.node => matches!(
+            (request, open.request),
+            (RefusedRequest::UnfinishedTransfer { .. }, Request::Transfer { .. })
+                | (
+                    RefusedRequest::Failed(RequestError::Change(
+                        ChangeError::Behind | ChangeError::Unreachable | ChangeError::TimedOut
+                    )),
+                    Request::Membership { .. }
+                )
+        ),
+        _ => false,
+    }
 }
 
 impl ResultQuestion {
+    /// The question about a request that a node has given up in a step. One that it has refused at once has none.
+    pub fn about_abandonment(session: &Session, step: u64) -> Option<Self> {
+        let mut refusals = session.milestones_at(step);
+        refusals.retain(|milestone| matches!(milestone, Milestone::ReadRefused { .. } | Milestone::Refused { .. }));
+        let refusal = refusals.last()?;
+        let requests = open_requests(&session.after_step(step - 1)?);
+        requests.into_iter().find(|open| ends(refusal, open)).map(Self::GivenUp)
+    }
+
     /// The question about the results of a step. One that causes another comes first.
     pub(super) fn at(session: &Session, step: u64) -> Option<Self> {
+        if let Some(question) = Self::about_abandonment(session, step) {
+            return Some(question);
+        }
         session.milestones_at(step).iter().find_map(|milestone| match *milestone {
             Milestone::Retried(retry) => Some(Self::Retry(retry)),
             Milestone::AppliedTwice { write } | Milestone::DuplicateSkipped { write } => Some(Self::Duplicate(write)),
@@ -62,7 +94,7 @@ impl ResultQuestion {
 
 impl Builder<'_> {
     /// Shows the faults at two nodes, or between them, during some steps.
-    fn add_faults_between(&mut self, [sender, receiver]: [ReplicaId; 2], start_step: u64, end_step: u64) {
+    pub fn add_faults_between(&mut self, [sender, receiver]: [ReplicaId; 2], start_step: u64, end_step: u64) {
         let steps = start_step..end_step;
         self.circumstances.push(Clue { kinds: LINK_FAULTS, nodes: Some([sender, receiver]), steps: steps.clone() });
         self.circumstances.push(Clue { kinds: STOPPING_FAULTS, nodes: Some([receiver; 2]), steps });
@@ -109,10 +141,14 @@ impl Builder<'_> {
         let first = earlier_entries.find(|entry| entry.payload == second.payload)?;
         self.entry = Some(second);
         let (first_append, second_append) = (self.add_append(first, ESSENTIAL)?, self.add_append(second, ESSENTIAL)?);
-        let client = second_append.message?.from;
+        // A KRaft leader appends a batch by its timer, so no message there names the client.
+        let is_for_write = |retry: Retry| match second.payload {
+            Payload::Set { key, value } => (retry.key, retry.value) == (key, value),
+            _ => second_append.message.is_some_and(|hop| hop.from == client_id(retry.client)),
+        };
         let milestones = self.session.milestones(first_append.step..=second_append.step);
         let (retry, step) = milestones.iter().rev().find_map(|reached| match reached.milestone {
-            Milestone::Retried(retry) if client_id(retry.client) == client => Some((retry, reached.position)),
+            Milestone::Retried(retry) if is_for_write(retry) => Some((retry, reached.position)),
             _ => None,
         })?;
         self.explain_retry(retry, step)?;
@@ -200,6 +236,7 @@ impl Builder<'_> {
                 self.add_with_origins(step, ESSENTIAL, 0);
             }
             ResultQuestion::Configuration => self.explain_configuration(step)?,
+            ResultQuestion::GivenUp(request) => self.explain_abandonment(request, step)?,
         }
         Some(())
     }

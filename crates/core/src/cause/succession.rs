@@ -7,7 +7,7 @@
 //! `ESSENTIAL` or `CONTEXT`, which says how important it is to the explanation.
 
 use super::builder::{Builder, CONTEXT, ESSENTIAL};
-use super::chain::{Event, Obstacle, Premise};
+use super::chain::{Event, Premise};
 use super::factor::{FactorKind, factor_kinds};
 use super::journal::{Change, Fact, is_replication, reason_code};
 use super::obstacles::AwaitedMessage;
@@ -119,10 +119,10 @@ impl<'a> Builder<'a> {
         let is_early = silence_start_step > leadership.start_step && silent_ms < timing.idle_timeout_ms.into();
         let finding = period
             .main_obstacle(node, self.awaited_replication())
-            .filter(|finding| !is_early || finding.obstacle != Obstacle::InFlight);
+            .filter(|finding| !is_early || !finding.obstacle.is_delay());
         if is_early && finding.is_none() {
             self.add_clue(&[FactorKind::Clock, FactorKind::ChangedTimer], [node; 2], silent_steps);
-        } else if !is_early && finding.is_none_or(|finding| finding.obstacle == Obstacle::InFlight) {
+        } else if !is_early && finding.is_none_or(|finding| finding.obstacle.is_delay()) {
             // The timeout was regular, and nothing stopped the messages. Either the heartbeat interval is too long, or
             // the leader's clock or timer kept it from sending.
             if timing.idle_interval_ms >= timing.idle_timeout_ms {

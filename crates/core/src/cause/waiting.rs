@@ -10,16 +10,16 @@
 //! is later replayed without those faults.
 
 use super::builder::{Builder, CONTEXT, DETAIL, ESSENTIAL};
-use super::chain::{Effect, EntryId, Event, Obstacle, Premise};
+use super::chain::{Effect, EntryId, Event, Premise};
 use super::factor::{Clue, FactorKind, factor_kinds};
 use super::journal::{ANY_STEP, Change, Fact};
-use super::obstacles::{AwaitedMessage, awaits_sync};
+use super::obstacles::AwaitedMessage;
 use super::succession::{ANY_TERM, starts_campaign};
 use crate::explain::slow_work::Slowness;
 use crate::explain::stall::{Cause, Repair, Stall, Symptom, WINDOW_TIMEOUTS, abandoned_leader, without_quorum};
-use crate::explain::{acknowledged, commits_older_by_count, holders};
-use crate::raft::{ReplicaId, ReplicaSet, RoleKind, Traffic, Verdict};
-use crate::requests::committers;
+use crate::explain::{acknowledged, holders};
+use crate::raft::{ReplicaSet, RoleKind, Traffic, Verdict};
+use crate::requests::{OpenRequest, committers};
 use crate::sim::WorkKind;
 
 pub(super) const STOPPING_FAULTS: &[FactorKind] = &[FactorKind::Crash, FactorKind::Shutdown, FactorKind::Pause];
@@ -132,59 +132,11 @@ impl Builder<'_> {
         if is_quorum_lost { Effect::NoQuorum } else { Effect::Stall }
     }
 
-    /// The position from which the obstacles of an open request are looked for at the earliest: two timeouts ago.
-    pub fn start_of_recent_past(&self) -> u64 {
-        let span_us = 2 * self.session.base().protocol.longest_timeout_us();
-        self.journal.position_before_time(self.session.playhead_us().saturating_sub(span_us))
-    }
-
-    /// Adds the append of an entry that a leader has not committed, and what holds up each missing acknowledgement.
-    pub fn add_missing_acknowledgements(&mut self, leader: ReplicaId, entry: EntryId) -> Option<()> {
-        let (sim, end_step) = (self.session.sim(), self.session.position());
-        let (term, committers) = (sim.status(leader)?.epoch, committers(sim, leader));
-        let append_step = self.add_append(entry, ESSENTIAL).map_or(0, |fact| fact.step);
-        let election = self.election(Some(leader), term, end_step);
-        let election_step = election.as_ref().map_or(0, |won_election| won_election.win.step);
-        self.leader_since = Some(election_step);
-        election
-            .iter()
-            .filter(|_| entry.term < term)
-            .for_each(|won_election| self.add_win(won_election, None, ReplicaSet::default(), CONTEXT));
-        // An entry from an earlier term waits for the leader's first own entry.
-        let log = sim.log(leader)?;
-        let own_term_offset = (entry.offset..log.end_offset())
-            .find(|&offset| log.get(offset).is_some_and(|stored_entry| stored_entry.epoch == term));
-        let awaited_offset = own_term_offset.unwrap_or(entry.offset);
-        let pending_voters = committers.all().without(acknowledged(sim, leader, awaited_offset));
-        let start_step = append_step.max(election_step).max(self.start_of_recent_past());
-        self.onset = start_step.saturating_sub(1);
-        let period = self.period(leader, start_step..end_step);
-        let holders = holders(sim, entry.offset, entry.entry());
-        let is_unsynced = awaits_sync(sim, leader, awaited_offset);
-        let awaited_from = |peer| match () {
-            () if holders.contains(peer) => AwaitedMessage::Response,
-            () if is_unsynced => AwaitedMessage::LeaderSync,
-            () => AwaitedMessage::Delivery,
-        };
-        // No peer is to blame if a majority already holds an old entry, and the leader has no entry of its own term.
-        let peers = sim.ids().filter(|&id| {
-            pending_voters.contains(id) && (own_term_offset.is_some() || !committers.is_majority(holders))
-        });
-        let leader_outage = period.final_outage(leader).filter(|_| is_unsynced).or_else(|| period.final_pause(leader));
-        // Until the leader has an entry of its own term, no message in flight can lead to a commit (§5.4.2).
-        let can_commit = own_term_offset.is_some() || commits_older_by_count(sim);
-        let findings = peers
-            .filter_map(|peer| period.main_obstacle(peer, awaited_from(peer)))
-            .filter(|finding| can_commit || finding.obstacle != Obstacle::InFlight);
-        self.add_obstacles(&period, leader_outage.into_iter().chain(findings).collect());
-        Some(())
-    }
-
     /// Explains why a write in a leader's log is not committed yet, and how many acknowledgements that leader needs.
-    pub fn explain_uncommitted(&mut self, leader: ReplicaId, entry: EntryId) -> Option<Effect> {
-        let (sim, end_step) = (self.session.sim(), self.session.position());
+    pub fn explain_uncommitted(&mut self, request: OpenRequest, entry: EntryId) -> Option<Effect> {
+        let (sim, end_step, leader) = (self.session.sim(), self.session.position(), request.node);
         self.entry = Some(entry);
-        self.add_missing_acknowledgements(leader, entry)?;
+        self.add_wait(request, Some(entry), sim)?;
         let (committers, acknowledging_nodes) = (committers(sim, leader), acknowledged(sim, leader, entry.offset));
         // In a joint configuration, report the set of voters that still lacks a majority.
         let voters = committers.lacking(acknowledging_nodes).unwrap_or(committers);

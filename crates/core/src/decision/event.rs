@@ -7,7 +7,7 @@
 use super::checks::{Checks, NamedCheck, is_enforced};
 use super::outcome::Outcome;
 use crate::raft::checks::RuleName;
-use crate::raft::{AnyNote, Ballot, NoteCategory, Replica, ReplicaId, RoleKind};
+use crate::raft::{AnyNote, Ballot, NoteCategory, Replica, ReplicaId, RoleKind, Traffic, Verdict};
 use crate::sim::{Sim, TraceEventKind, notes_of};
 
 /// The conditions for a vote, in both protocols.
@@ -58,6 +58,7 @@ impl<'a> Event<'a> {
             Self::find_rejection,
             Self::find_commit,
             Self::find_other,
+            Self::find_late_message,
         ];
         finders_by_significance.into_iter().find_map(|find| find(self))
     }
@@ -187,5 +188,27 @@ impl<'a> Event<'a> {
         .filter(|_| self.has_left_role(RoleKind::Candidate) && !is_candidate)
         .or_else(|| self.outcome_if_checked(Outcome::Backtrack, &[RuleName::NextIndex]))
         .or_else(|| self.find_follower_update())
+    }
+
+    /// A response from an earlier term, or entries that later ones have overtaken. Votes after a win and responses to
+    /// old Fetch requests are late too, but every election has those.
+    fn find_late_message(&self) -> Option<Finding<'a>> {
+        let summary = self.sim.last_step().iter().find_map(|event| match event.kind {
+            TraceEventKind::Delivered { summary, .. } => Some(summary),
+            _ => None,
+        })?;
+        let status = self.sim.status(self.node)?;
+        let (check, is_late) = if summary.verdict == Verdict::Request {
+            let check = self.checks.last(&[RuleName::Consistency]).filter(|check| !check.has_failed())?;
+            let last_sent_index = check.number(&["prevLogIndex"])? + u64::from(summary.entries);
+            (check, summary.entries > 0 && last_sent_index < status.end_offset)
+        } else {
+            let check =
+                self.checks.last_failed(&[RuleName::CurrentElection, RuleName::CurrentTerm, RuleName::CurrentEpoch])?;
+            let is_routine = check.name == RuleName::CurrentEpoch && summary.traffic() != Traffic::Votes;
+            (check, !is_routine && check.number(&["term", "epoch"])? < status.epoch.into())
+        };
+        (is_late && is_enforced(&self.sim.settings().protocol, &check.recorded))
+            .then(|| Finding::new(Outcome::IgnoreLate, check))
     }
 }

@@ -27,6 +27,8 @@ pub enum Outcome {
     Commit,
     /// A follower learns of a commit from the leader.
     LearnCommit,
+    /// A message has arrived too late to change anything.
+    IgnoreLate,
 }
 
 impl Outcome {

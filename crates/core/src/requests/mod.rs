@@ -1,5 +1,10 @@
 //! Lists the *open requests* of a cluster: the writes, reads, membership changes and leadership transfers that a node
-//! has accepted and has not finished. Each says what it is waiting for.
+//! has accepted and has not finished. Each says what it is waiting for, and its [`Obstacles`] say what prevents that.
+
+mod obstacles;
+
+pub use obstacles::{AwaitedPeer, Block, Obstacle, Obstacles, PlacedObstacle, awaits_sync};
+pub(crate) use obstacles::{flight_obstacle, network_obstacle, node_obstacle};
 
 use crate::explain::{acknowledged, commits_older_by_count, reach, wiped_voters};
 use crate::milestone::{LogEntry, log_entry, uncommitted_change, uncommitted_entries};

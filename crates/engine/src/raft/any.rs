@@ -384,6 +384,10 @@ impl AnyReplica {
         self.classic()?.read_wait(ticket)
     }
 
+    pub(crate) fn read_confirmers(&self, ticket: u32) -> Option<ReplicaSet> {
+        self.classic()?.read_confirmers(ticket)
+    }
+
     /// The end position and the state machine contents of the latest snapshot.
     pub(crate) fn latest_snapshot(&self) -> Option<SnapshotContents<'_>> {
         match self {

@@ -26,14 +26,20 @@ const WORDS_MAX: usize = 20;
 const SEVERAL: &str = "a callout about several inputs";
 const RELEASES: Exemption =
     Exemption { reason: "whether an event that sends withheld messages needs a callout", percent_max: 2 };
-/// Random runs rarely produce these.
-const RARE: [&str; 6] = [
-    "I need {n} (?:pre-)?votes? and have none.",
-    "I’ve lost touch with the voters and need {n}.",
-    "I was still the leader in term {n}.",
-    "I’ve won, but I have to step down.",
-    "The previous entry is in my snapshot, so I don’t need to check it.",
-    "I voted for it in term {n}, when it had a different directory ID.",
+/// The sentences that the random runs need not reach, each with the reason.
+const RARE: [(&str, &str); 6] = [
+    ("I need {n} (?:pre-)?votes? and have none.", "the candidate must not be a voter in its own configuration"),
+    ("I’ve lost touch with the voters and need {n}.", "the leader must fail CheckQuorum while it is removing itself"),
+    ("I was still the leader in term {n}.", "one event must make a leader both refuse a pre-vote and step down"),
+    ("I’ve won, but I have to step down.", "a candidate must win while it is shutting down, or is not a voter"),
+    (
+        "The previous entry is in my snapshot, so I don’t need to check it.",
+        "new entries must overlap a snapshot that the follower took after they were sent",
+    ),
+    (
+        "I voted for it in term {n}, when it had a different directory ID.",
+        "a KRaft candidate must lose its disk, and then stand again in the same epoch",
+    ),
 ];
 
 static CLAIMS: LazyLock<Vec<(Template, Claim)>> = LazyLock::new(|| {
@@ -219,7 +225,7 @@ fn every_decision_has_a_callout_with_true_values_and_the_right_reason() {
     {
         audit_run(run, &mut report);
     }
-    let sentences = CLAIMS.iter().map(|(template, _)| template.text).filter(|text| !RARE.contains(text));
+    let sentences = CLAIMS.iter().map(|(template, _)| template.text).filter(|text| RARE.iter().all(|(rare, _reason)| rare != text));
     report.finish(sentences.chain(departures::EXPECTED).chain([SEVERAL]).map(str::to_owned));
 }
 

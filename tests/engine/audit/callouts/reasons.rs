@@ -213,6 +213,23 @@ pub static ALL: &[(&str, Claim)] = &[
     ("Messages from term {n} don’t count in term {n}, and they don’t reset my timer.", |event, values| {
         is_stale(event, values) && keeps_timer(event)
     }),
+    ("It’s from term {n}, but I’m already in term {n}.", |event, values| {
+        event.got(|response| u64::from(response.summary.epoch) == values[0])
+            && event.has_term(values[1])
+            && values[0] < values[1]
+    }),
+    // A voter that has moved on rejects the request in its own term.
+    ("It’s about the election for term {n}, but I’m already in term {n}.", |event, values| {
+        event.got(|vote| u64::from(vote.summary.epoch) == values[0] || vote.summary.verdict == Verdict::Refused)
+            && event.has_term(values[1])
+            && values[0] < values[1]
+    }),
+    ("I already have these entry, and only a conflict would delete later ones.", |event, _| {
+        event.got(|request| {
+            let last_sent_index = request.field(&["prevLogIndex"]).map(|index| index + u64::from(request.summary.entries));
+            request.summary.entries > 0 && last_sent_index.is_some_and(|index| index < event.was().end_offset)
+        })
+    }),
     ("I was in term {n}, but term {n} has begun.", |event, values| {
         event.got(|message| u64::from(message.summary.epoch) == values[1])
             && u64::from(event.was().epoch) == values[0]

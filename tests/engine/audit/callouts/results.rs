@@ -111,6 +111,11 @@ pub static ALL: &[(&str, Claim)] = &[
     ("I can’t tell yet whether index {n} is committed.", |event, values| {
         awaits_commit(event, values) && was_committed(event, values)
     }),
+    ("I’m ignoring node {n}’s response.", |event, values| {
+        event.got(|message| number(message.from) == values[0] && message.summary.verdict != Verdict::Request)
+            && event.before.votes(event.callout.node) == event.after.votes(event.callout.node)
+    }),
+    ("My log stays as it is.", |event, _| event.is().end_offset == event.was().end_offset),
     ("I’m rejecting this membership change.", |event, _| {
         let is_refusal = |line: &TraceEvent| matches!(line.kind, TraceEventKind::Refused(_));
         event.is().role == RoleKind::Leader && event.after.last_step().iter().any(is_refusal)

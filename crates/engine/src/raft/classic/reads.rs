@@ -96,14 +96,23 @@ impl ClassicReplica {
         self.respond_to_client(ticket, response, cx);
     }
 
-    /// What the read with this ticket is waiting for here. A leader also knows the reads of its followers.
-    pub(crate) fn read_wait(&self, ticket: u32) -> Option<ReadWait> {
-        let has_ticket = |read: &&Read| {
+    fn read_at_leader(&self, ticket: u32) -> Option<&Read> {
+        self.extensions.reads.iter().find(|read| {
             let (Reader::Client { ticket: read_ticket, .. } | Reader::Follower { ticket: read_ticket, .. }) =
                 read.reader;
             read_ticket == ticket
-        };
-        if let Some(read) = self.extensions.reads.iter().find(has_ticket) {
+        })
+    }
+
+    /// The nodes that have confirmed this leader for the read with this ticket, including the leader.
+    pub(crate) fn read_confirmers(&self, ticket: u32) -> Option<ReplicaSet> {
+        let (_, round) = self.read_at_leader(ticket)?.index_and_round?;
+        Some(self.confirming(round))
+    }
+
+    /// What the read with this ticket is waiting for here. A leader also knows the reads of its followers.
+    pub(crate) fn read_wait(&self, ticket: u32) -> Option<ReadWait> {
+        if let Some(read) = self.read_at_leader(ticket) {
             return Some(if read.index_and_round.is_some() { ReadWait::Confirmation } else { ReadWait::FirstCommit });
         }
         Some(match self.pending_requests.iter().find(|request| request.ticket == ticket)?.until {

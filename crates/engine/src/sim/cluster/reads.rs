@@ -3,7 +3,7 @@
 //! This record is for display only. It is not part of the digests, and nothing in the simulation depends on it.
 
 use super::Sim;
-use crate::raft::{ClientResponse, ReadWait, ReplicaId};
+use crate::raft::{ClientResponse, ReadWait, ReplicaId, ReplicaSet};
 
 const READS_MAX: usize = 16;
 
@@ -35,6 +35,12 @@ impl Sim {
             }
             own_wait => Some(own_wait),
         }
+    }
+
+    /// The nodes that have confirmed `leader` for a read so far, including the leader itself.
+    #[must_use]
+    pub fn read_confirmers(&self, leader: ReplicaId, read: SubmittedRead) -> ReplicaSet {
+        self.replica(leader).and_then(|replica| replica.read_confirmers(read.ticket)).unwrap_or_default()
     }
 
     pub(super) fn record_read(&mut self, ticket: u32, node: ReplicaId, key: u16) {

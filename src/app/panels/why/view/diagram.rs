@@ -39,6 +39,7 @@ fn caption(session: &Session, chain_link: &Link) -> Sentence {
         | Event::Leaderless => Sentence::default(),
         Event::RequestedPreVotes { .. } => tr!("caption-pre-vote"),
         Event::Waiting { .. } | Event::Pending { .. } => tr!("caption-waiting"),
+        Event::GaveUp { .. } => tr!("caption-gives-up"),
         Event::Request { .. } => tr!("caption-request"),
         Event::Setting { .. } | Event::Premise { .. } => tr!("caption-setting"),
         Event::Repaired { .. } => tr!("caption-repair"),

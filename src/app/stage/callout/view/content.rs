@@ -138,6 +138,7 @@ impl Callout {
             Outcome::InstallSnapshot => logs::snapshot_installation(speaker),
             Outcome::AwaitReplicas | Outcome::RefuseCommit | Outcome::Commit => commits::leader_commit(speaker),
             Outcome::LearnCommit => commits::follower_commit(speaker),
+            Outcome::IgnoreLate => logs::late_message(speaker),
         }?;
         let Decision { node, peer, outcome, .. } = *decision;
         let speaker_name = wording::node(session, node);

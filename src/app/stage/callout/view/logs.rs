@@ -81,6 +81,18 @@ pub(super) fn rejection(speaker: Speaker<'_>) -> Option<Statement> {
     })
 }
 
+/// A node gets a response from an earlier term, or entries that later ones have overtaken.
+pub(super) fn late_message(speaker: Speaker<'_>) -> Option<Statement> {
+    let check = &speaker.decision.check;
+    if check.name == RuleName::Consistency {
+        return Some((label!("callout-keep-log"), label!("callout-has-entries").into()));
+    }
+    let message_id = if check.name == RuleName::CurrentElection { "callout-old-election" } else { "callout-old-response" };
+    let their_term = speaker.term_text(check.number(&["term", "epoch"])?);
+    let reason = label!(message_id, theirs = their_term, own = speaker.current_term_text()?);
+    Some((label!("callout-ignore-response", node = speaker.peer_name()?), reason.into()))
+}
+
 /// A Raft leader lowers a follower's nextIndex, and retries or sends a snapshot.
 pub(super) fn backtrack(speaker: Speaker<'_>) -> Option<Statement> {
     // This check does not compare two nodes. It records the new nextIndex against the old one.

@@ -6,6 +6,7 @@ mod every_action;
 mod first_hour;
 mod no_op;
 mod notes;
+mod obstacles;
 mod options;
 mod paper;
 mod reasons;

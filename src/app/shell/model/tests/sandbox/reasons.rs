@@ -159,7 +159,7 @@ fn a_reason_claims_nothing_of_a_node_that_is_down_cut_off_or_absent() {
     let mut sandbox = Sandbox::committed(Family::PAPER);
     sandbox.click("Crash, 3");
     sandbox.perform(change_members(MemberChange::Learn, 3));
-    assert_eq!(sandbox.headline(), "Node 3 is now a learner.");
+    assert_eq!(sandbox.headline(), "Node 3 is becoming a learner.");
 
     let mut sole_voter = Run::of(Family::KAFKA);
     sole_voter.replicas = 1;

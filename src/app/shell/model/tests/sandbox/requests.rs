@@ -10,7 +10,7 @@ const LEADER: ReplicaId = ReplicaId(0);
 
 impl Sandbox {
     /// Node 1 leads a cluster of this size, and has committed a write.
-    fn of_size(family: Family, replicas: u8) -> Self {
+    pub(super) fn of_size(family: Family, replicas: u8) -> Self {
         let mut run = Self::new(family).session().run();
         run.replicas = replicas;
         let mut sandbox = Self::linked(&run);
@@ -19,7 +19,7 @@ impl Sandbox {
     }
 
     /// The first question of *Why?*, its chain, and the rule below it.
-    fn answer(&self) -> String {
+    pub(super) fn answer(&self) -> String {
         let chain = crate::internal::report::causes(self.session(), None).unwrap();
         let links = chain["links"].as_array().unwrap().iter().flat_map(|link| [&link["text"], &link["remark"]]);
         let texts = [&chain["question"]].into_iter().chain(links).chain([&chain["reason"]]);
@@ -27,13 +27,13 @@ impl Sandbox {
     }
 
     #[track_caller]
-    fn assert_answer(&self, phrases: &[&str]) {
+    pub(super) fn assert_answer(&self, phrases: &[&str]) {
         let answer = self.answer();
         println!("{}\n{answer}\n", self.text());
         assert!(phrases.iter().all(|phrase| answer.contains(phrase)), "{answer}");
     }
 
-    fn change_members(&mut self, how: MemberChange, nodes: &[u8]) {
+    pub(super) fn change_members(&mut self, how: MemberChange, nodes: &[u8]) {
         let who: ReplicaSet = nodes.iter().map(|node| ReplicaId(node - 1)).collect();
         self.perform(Command::ChangeMembers { replica: LEADER, change: how, nodes: who });
     }
@@ -96,8 +96,9 @@ fn joint_consensus_says_that_it_lacks_the_new_voters() {
 fn a_leader_that_hands_over_says_so_until_it_gives_up() {
     let mut sandbox = Sandbox::committed(Family::PAPER);
     sandbox.use_card(Selected::Node(ReplicaId(1)), "Transfer leadership");
-    sandbox.click("Drop all");
     assert_eq!(sandbox.text(), "Node 1 is transferring its leadership to node 2. Meanwhile, it refuses writes.");
+    sandbox.click("Drop all");
+    assert_eq!(sandbox.text(), "Node 1 is transferring its leadership to node 2. The TimeoutNow message was lost, and nobody will send it again.");
     sandbox.assert_answer(&["Why has node 2 not taken over yet?", "Without this, node 2 takes over", "TimeoutNow"]);
     sandbox.step_until("gave up the leadership transfer");
     assert_eq!(sandbox.headline(), "Node 1 gave up the leadership transfer.");
@@ -110,7 +111,8 @@ fn the_latest_request_is_the_headline_and_the_card_of_its_node_has_the_others() 
     assert_eq!(sandbox.headline(), "x = 2 has reached 2 nodes.");
     sandbox.visit.send(Effect::View(ViewMsg::Select(Some(Selected::Node(LEADER)))));
     let card = Inspection::of(sandbox.visit.page.context(), None).unwrap().text.plain(&[]);
-    assert!(card.ends_with("x = 2 has reached 2 nodes. The read waits."), "{card}");
+    let ending = "x = 2 has reached 2 nodes. The read waits. Node 1 cannot reach a majority to confirm that it is still the leader.";
+    assert!(card.ends_with(ending), "{card}");
 }
 
 #[test]

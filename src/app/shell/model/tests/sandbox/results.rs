@@ -146,7 +146,7 @@ fn a_read_at_a_follower_is_told_from_its_wait_to_its_answer() {
     assert_eq!(
         headlines,
         [
-            "The read waits. Node 2 must first ask the leader how much is committed.",
+            "The read waits. Node 2 must first hear from the leader how much is committed.",
             "The read waits. A majority must first confirm that node 1 is still the leader.",
             "A majority has confirmed that node 1 still leads.",
             "Node 2 answered the read with x = 1. It first asked the leader how much is committed.",

@@ -161,6 +161,13 @@ panel-why-is-there-no-leader = Why is there no leader?
 
 share-title = Title
 share-note-or-question = Note or question
+share-omits-comparison = The other run is too long for a link, so this link leaves out the comparison.
+share-omits-branches = This link leaves out { $count ->
+        [one] your other branch
+       *[other] your { $count } other branches
+    }.
+share-embed-omits-comparison = An embed shows only this run, without the comparison.
+share-walkthrough-omits-comparison = Each step of a walkthrough shows one run, without the comparison.
 share-hide-answer = Hide the answer at first
 share-note-too-long = A note can have at most { $max } characters. Shorten it to get the link.
 share-what-happens-next = What happens next?

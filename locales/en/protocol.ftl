@@ -628,10 +628,6 @@ round-reached = { $writes } reached { $nodes }
 round-majority = { $writes } reached a majority
 round-deliveries = { $count } messages were delivered
 repeat-failed = { $opening }, “{ $name }” fails, because { $reason }.
-repeat-more-failed = { $count ->
-    [one] One other move fails.
-   *[other] { $count } other moves fail.
-    }
 repeat-no-leader = there is no leader
 repeat-already-leader = { $node } is already the leader
 repeat-no-message = no message from { $from } to { $to } is in flight
@@ -646,29 +642,66 @@ repeat-with = With { $option }
 repeat-without = Without { $option }
 repeat-with-options = With these options
 repeat-these-options = these options
-repeat-after-that = After that
 repeat-resigned = { $opening }, { $node } resigns, because it cannot transfer its leadership.
-repeat-voters-waited = { $opening }, the voters wait { $duration } for their own timers after “{ $name }”, and elect { $winner }.
-repeat-voters-chose-other = { $opening }, the voters wait { $duration } for their own timers after “{ $name }”, and elect { $winner } instead of { $other }.
-repeat-request-waited = { $opening }, “{ $name }” waits { $duration }, until { $winner } is elected.
-repeat-differs = { $opening }, the run differs after “{ $name }”: { $difference }.
-repeat-differs-at-once = { $opening }, { $difference }.
-repeat-leads = { $node } is the leader
-repeat-also-leads = { $node } is a leader too
-repeat-leads-instead = { $node } is the leader instead of { $other }
-repeat-does-not-lead = { $node } is not the leader
-repeat-committed = { $write } is committed
-repeat-not-committed = { $write } is not committed
-repeat-committed-times = { $write } is committed { $count ->
-    [one] only once
-   *[other] { $count } times
+repeat-voters-waited = { $opening }, the voters refuse { $node }’s pre-vote because they still follow their leader, so the election waits for their timers.
+repeat-request-waited = { $opening }, “{ $name }” waits until { $winner } is elected.
+repeat-pre-vote-refused = { $opening }, the voters refuse { $node }’s pre-vote because they still follow their leader.
+repeat-too-few-fetches = { $opening }, { $node } resigns because too few voters are fetching from it.
+repeat-no-quorum = { $opening }, { $node } steps down because it has not heard from a majority.
+repeat-pre-vote-rounds = { $opening }, a round of pre-votes comes before an election.
+repeat-result = { $opening }, { $result }.
+repeat-elected = { $node } wins another election
+repeat-elected-instead = { $node } is elected instead of { $other }
+repeat-elected-by-timer = { $node } is elected only after its own timer has expired
+repeat-not-elected = { $node } has not won its election yet
+repeat-keeps-leading = { $node } remains the leader, and { $other } is not elected
+repeat-steps-down = { $node } steps down, and has no successor yet
+repeat-does-not-step-down = { $node } does not step down
+repeat-the-read = the read
+repeat-the-change = the { $change }
+repeat-committed = { $request } is { $count ->
+        [one] committed
+        [2] committed twice
+       *[other] committed { $count } times
     }
-repeat-is-voter = { $node } is a voter
-repeat-is-no-voter = { $node } is not a voter
+repeat-waiting = { $request } is still waiting
+repeat-lost = { $request } is lost
+repeat-not-accepted = { $request } is not accepted
 repeat-read-returns = the read returns { $result }
-repeat-read-unanswered = the read gets no answer
-repeat-violation = a safety property is violated
+repeat-violation = { $property } is violated
 repeat-no-violation = no safety property is violated
+result-table = Results of both runs
+result-differs = , differs
+result-first-leader = First leader
+result-next-leader = Next leader
+result-later-leader = Leader no. { $number }
+result-read = Read
+result-later-read = Read no. { $number }
+result-safety = Safety
+result-addition = addition of { $nodes }
+result-removal = removal of { $nodes }
+result-new-learner = change of { $nodes } to { $count ->
+        [one] a learner
+       *[other] learners
+    }
+result-replacement = membership change to { $nodes }
+cell-not-yet = not yet
+cell-not-made = not requested
+cell-waiting = still waiting
+cell-safe = holds so far
+cell-by-timer = { $node }, by its timer
+cell-forced = { $node }, forced
+cell-by-transfer = { $node }, by transfer
+cell-vacated = not yet; { $node } stepped down
+cell-committed = { $count ->
+        [one] committed
+        [2] committed twice
+       *[other] committed { $count } times
+    }
+cell-doomed = will be lost
+cell-lost = lost
+cell-refused = refused
+cell-violated = { $property } violated
 comparison-title = { $first } and { $second }
 comparison-branches-part = The branches part at “{ $name }”.
 step-both = { $first }. { $second }

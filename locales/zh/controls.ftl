@@ -158,6 +158,10 @@ panel-why-is-there-no-leader = 为什么没有领导者？
 
 share-title = 标题
 share-note-or-question = 说明或问题
+share-omits-comparison = 另一次模拟太长，放不进链接，所以这个链接不包含对比。
+share-omits-branches = 这个链接不包含你的另外 { $count } 个分支。
+share-embed-omits-comparison = 嵌入的内容只显示这一次模拟，不包含对比。
+share-walkthrough-omits-comparison = 讲解的每一步只显示一次模拟，不包含对比。
 share-hide-answer = 先隐藏答案
 share-note-too-long = 备注最多 { $max } 个字符。缩短后才能得到链接。
 share-what-happens-next = 接下来会发生什么？

@@ -1,7 +1,6 @@
 //! A *deviation* is a move that goes differently in a [rerun](super::Rerun).
 
 use super::perform::Hindrance;
-use super::standing::Difference;
 use crate::raft::{Ballot, ClientResponse, RefusedRequest, ReplicaId};
 use crate::sim::{Placed, TraceEvent, notes_of};
 
@@ -26,25 +25,16 @@ pub enum DeviationKind {
     Failed(Failure),
     /// The protocol has no leadership transfer, so this leader has resigned.
     Resigned(ReplicaId),
-    /// The user replaced a leader by `chosen_node`. Here the voters have waited for their timers, and elected `winner`.
-    VotersWaited {
-        duration_us: u64,
-        winner: ReplicaId,
-        chosen_node: ReplicaId,
-    },
-    /// A request to the leader has waited until there was one.
-    RequestWaited {
-        duration_us: u64,
-        winner: ReplicaId,
-    },
-    /// The move was made in the same way, but has another result.
-    Result(Difference),
+    /// The user replaced a leader by timing out this node. Here the voters have refused, and waited for their timers.
+    VotersWaited(ReplicaId),
+    /// A request to the leader has waited until this node was elected.
+    RequestWaited(ReplicaId),
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Deviation {
-    /// The action that names the move in the original run. `None` if the runs differ before any move.
-    pub action: Option<Placed>,
+    /// The action that names the move in the original run.
+    pub action: Placed,
     pub kind: DeviationKind,
     /// The moment of the original run at which it shows.
     pub position: u64,

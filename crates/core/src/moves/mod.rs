@@ -10,7 +10,8 @@
 //! | `pause` | Runs the events between two such moves |
 //! | `repeat` | Repeats the moves literally, for *Why?* |
 //! | `turns`, `rerun` | Repeat what the user meant, under other rules |
-//! | `standing`, `deviation` | Say where such a rerun differs from the original |
+//! | `deviation` | Says which moves such a rerun has made differently |
+//! | `results`, `peculiarity` | Set the results of two runs side by side, and find what only one has recorded |
 //!
 //! Different presses can leave the same actions. Delivering every message singly, in the order in which they are due,
 //! counts as a round, and dropping only messages that the next partition would have dropped counts as part of it.
@@ -18,19 +19,21 @@
 mod derive;
 mod deviation;
 mod pause;
+mod peculiarity;
 mod perform;
 mod repeat;
 mod rerun;
+mod results;
 pub mod round;
 mod series;
 pub mod side_effects;
-mod standing;
 mod turns;
 
 pub use derive::{Move, MoveKind, moves_between, recorded_wave_length};
 pub use deviation::{Deviation, DeviationKind, Failure, is_refusal_for_leader};
+pub use peculiarity::Peculiarity;
 pub use perform::Hindrance;
 pub use repeat::{FailedMove, Repetition};
 pub use rerun::Rerun;
+pub use results::{Cell, Row, Subject, Trigger, compare};
 pub use series::{Series, SeriesKind, is_forced_timeout, series_at, series_of, starts_something};
-pub use standing::Difference;

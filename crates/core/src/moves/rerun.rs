@@ -1,7 +1,8 @@
 //! A *rerun* repeats a run under other rules, and follows what the user meant:
 //!
 //! - A request to the leader goes to the leader on its side of the network, and may wait for an election.
-//! - If voters refuse to replace a leader that is gone until their timers expire, that time passes. No winner is forced.
+//! - Once the original has elected a leader or committed a request, the rerun gets the time to do the same. No winner
+//!   is forced, and no time passes for a result that does not come.
 //! - A leadership transfer becomes a resignation, if the protocol has only that.
 //!
 //! Waiting delays all later moves, so the two runs are aligned by their [turns](super::turns), and each has its own
@@ -14,16 +15,16 @@ use super::perform::{Hindrance, adapt, chosen_actions, drop_crossing_messages, p
 use super::round::{WAVES_MAX, deliveries};
 use super::series::{is_forced_timeout, starts_something};
 use super::side_effects::catch_up;
-use super::standing::Standing;
-use super::turns::{Aim, IntendedMove, Takeover, Turn, readdressed, starts_election, turns_of, win_after};
+use super::turns::{Aim, IntendedMove, Takeover, Turn, is_configuration, is_win, readdressed, requested_entry, turns_of, user_writes};
 use crate::milestone::refusals_in;
-use crate::raft::{ClientResponse, Family, ReplicaId, StateMachineRequest};
+use crate::raft::{ClientResponse, Family, Payload, ReplicaId, StateMachineRequest};
+use crate::requests::{Request, open_requests};
 use crate::session::Session;
-use crate::sim::{Command, CommandError, EventName, Placed, Plan, Sim};
+use crate::sim::{Command, CommandError, EventName, MarkKind, Placed, Plan, Sim};
 use std::ops::Range;
 use std::rc::Rc;
 
-/// A wait for an election ends after this many of the cluster's longest timeouts, or after this many events.
+/// A wait for a result ends after this many of the cluster's longest timeouts, or after this many events.
 const WAITED_TIMEOUTS_MAX: u64 = 10;
 const WAITED_EVENTS_MAX: u64 = 20_000;
 /// How many events after a membership change or a transfer the original is searched for its refusal.
@@ -45,15 +46,14 @@ pub struct Rerun {
     taken_turns: Vec<TakenTurn>,
     delay_us: u64,
     pause: Pause,
-    /// The rerun's standing before its latest move. It is kept until the first deviation.
-    standing: Standing,
     deviations: Vec<Deviation>,
-    /// Whether the voters have to wait for their timers, since the user last started an election.
-    awaits_timers: bool,
+    /// Whether a voter has refused because it had a leader, since the user last timed out a node.
+    was_vote_refused: bool,
     /// The latest membership change or transfer, which its node may still give up.
     lasting_request: Option<Placed>,
-    /// The user's last attempt at an election, if the original had not reached its win.
-    undecided_attempt: Option<Placed>,
+    /// How many of the original's marks have been examined for results, and the end of its committed log by then.
+    examined_mark_count: usize,
+    examined_end_offset: u64,
 }
 
 /// The node itself if it leads, or else the latest leader that no partition or blocked link separates from it.
@@ -79,44 +79,75 @@ fn read_refusal(sim: &Sim, command: Command) -> Option<Failure> {
     Some(Failure::ReadRefused { node: read.node, response })
 }
 
+/// The end of the committed log after all recorded steps.
+fn committed_end(session: &Session) -> u64 {
+    let end_of = |kind| if let MarkKind::Committed { end } = kind { Some(end) } else { None };
+    session.marks().iter().rev().find_map(|mark| end_of(mark.kind)).unwrap_or(0)
+}
+
+/// Whether a leader is working on a write, or on any membership change, and nothing blocks it.
+fn is_under_way(sim: &Sim, payload: Payload) -> bool {
+    open_requests(sim).iter().any(|open| {
+        let is_same = match open.request {
+            Request::Write(write) => write.entry.payload == payload,
+            Request::Membership { .. } => is_configuration(payload),
+            Request::Read(_) | Request::Transfer { .. } => false,
+        };
+        is_same && !open.obstacles(sim).is_blocked()
+    })
+}
+
 impl Rerun {
     pub fn of(original: &Session) -> Self {
-        let last_attempt = original.actions().iter().rfind(|action| starts_election(action.command)).copied();
         Self {
             original: Rc::new(original.clone()),
             turns: turns_of(original).into(),
             taken_turns: Vec::new(),
             delay_us: 0,
             pause: Pause::START,
-            standing: Standing::default(),
             deviations: Vec::new(),
-            awaits_timers: false,
+            was_vote_refused: false,
             lasting_request: None,
-            undecided_attempt: last_attempt.filter(|&attempt| win_after(original, attempt).is_none()),
+            examined_mark_count: original.marks().len(),
+            examined_end_offset: committed_end(original),
         }
     }
 
-    /// The original run, as it was when the rerun began.
+    /// The original run, as it was when its turns were last listed.
     pub fn original(&self) -> &Session {
         &self.original
     }
 
-    /// Whether the original has since played on to a win that this rerun has no turn for.
-    pub fn is_outdated(&self, original: &Session) -> bool {
-        self.undecided_attempt.is_some_and(|attempt| win_after(original, attempt).is_some())
+    /// Adds the turns for the results that the original has reached by playing on. Returns false if the turns taken so
+    /// far no longer fit, as when scheduled actions have become one move. The rerun must then begin again.
+    pub fn extend(&mut self, original: &Session) -> bool {
+        let Some(new_marks) = original.marks().get(self.examined_mark_count..).filter(|marks| !marks.is_empty()) else {
+            return true;
+        };
+        let new_offsets = self.examined_end_offset..committed_end(original);
+        (self.examined_mark_count, self.examined_end_offset) = (original.marks().len(), new_offsets.end);
+        let has_new_result = new_marks.iter().any(is_win)
+            || requested_entry(original.sim(), new_offsets, &user_writes(original)).is_some();
+        if !has_new_result {
+            return true;
+        }
+        let turns = turns_of(original);
+        let outline = |turn: &Turn| (turn.at_us, turn.as_move().map(|made| made.actions.len()));
+        let taken_count = self.taken_turns.len();
+        let fits = turns.iter().take(taken_count).map(outline).eq(self.turns[..taken_count].iter().map(outline));
+        (self.original, self.turns) = (Rc::new(original.clone()), turns.into());
+        fits
     }
 
-    /// The deviations so far, in order. Only the first can be a mere difference of results.
+    /// The deviations so far, in order.
     pub fn deviations(&self) -> &[Deviation] {
         &self.deviations
     }
 
-    /// How many of them have shown by a position and a time of the original.
-    pub fn past_deviation_count(&self, position: u64, at_us: u64) -> usize {
-        self.deviations
-            .iter()
-            .take_while(|deviation| deviation.position <= position && deviation.at_us <= at_us)
-            .count()
+    /// The last of them that has shown by a position and a time of the original.
+    pub fn latest_deviation(&self, position: u64, at_us: u64) -> Option<Deviation> {
+        let is_past = |deviation: &&Deviation| deviation.position <= position && deviation.at_us <= at_us;
+        self.deviations.iter().take_while(is_past).last().copied()
     }
 
     /// The actions that have not had their turn, at the times of the rerun.
@@ -185,26 +216,8 @@ impl Rerun {
         (position, session.playhead_us().saturating_sub(self.delay_after_us(finished_count)).min(next_turn_us))
     }
 
-    /// How the results differ at the moment of `original`, to which `session` has [followed](Self::follow) it. Within a
-    /// round, the runs cannot be compared.
-    pub fn present_deviation(&self, original: &Session, session: &Session) -> Option<Deviation> {
-        let (position, at_us) = (original.position(), original.playhead_us());
-        if self.turn_in_progress(position, at_us).is_some() {
-            return None;
-        }
-        let standing_of = |session: &Session| Standing::default().next(session.sim());
-        let difference = standing_of(session).difference(&standing_of(original), session.sim())?;
-        Some(Deviation { action: self.last_start(position), kind: DeviationKind::Result(difference), position, at_us })
-    }
-
-    /// The last action before a position of the original that has started something.
-    fn last_start(&self, position: u64) -> Option<Placed> {
-        let actions = self.original.actions().iter();
-        actions.rev().find(|action| action.step < position && starts_something(action.command)).copied()
-    }
-
     /// Records a deviation at the present moment. `position` is that of the original.
-    fn record(&mut self, session: &Session, action: Option<Placed>, position: u64, kind: DeviationKind) {
+    fn record(&mut self, session: &Session, action: Placed, position: u64, kind: DeviationKind) {
         let at_us = session.playhead_us().saturating_sub(self.delay_us);
         self.deviations.push(Deviation { action, kind, position, at_us });
     }
@@ -245,14 +258,14 @@ impl Rerun {
     /// Notices refusals in the last step. `request` is the user's action that has made that step, if there is one.
     fn examine_last_step(&mut self, session: &Session, request: Option<Placed>) {
         let trace = session.last_step();
-        self.awaits_timers |= is_refusal_for_leader(trace);
+        self.was_vote_refused |= is_refusal_for_leader(trace);
         let refusal = refusals_in(trace).next().map(|(node, request)| Failure::Refused { node, request });
         let Some(failure) = refusal.or_else(|| read_refusal(session.sim(), request?.command)) else { return };
         let Some(request) = request.or(self.lasting_request) else { return };
         self.lasting_request.take_if(|lasting| *lasting == request);
         if !self.was_refused(request) {
             let last_turn_end = self.turns[..self.taken_turns.len()].last().map_or(0, |turn| turn.positions.end);
-            self.record(session, Some(request), last_turn_end.max(request.step + 1), DeviationKind::Failed(failure));
+            self.record(session, request, last_turn_end.max(request.step + 1), DeviationKind::Failed(failure));
         }
     }
 
@@ -278,19 +291,18 @@ impl Rerun {
         let _ = self.act_all(session, round.collect(), None);
     }
 
-    /// Lets time pass until a running leader is near `node`, and returns that leader and the time. If none comes, no
-    /// time passes.
-    fn await_leader(
+    /// Lets time pass until the cluster has a result. If it does not come, no time passes.
+    fn await_result(
         &mut self,
         session: &mut Session,
-        node: ReplicaId,
         event_budget: &mut u64,
-    ) -> Option<(ReplicaId, u64)> {
-        let start_us = session.playhead_us();
+        has_result: impl Fn(&Sim) -> bool,
+    ) -> Option<()> {
+        let (start_us, start_delay_us) = (session.playhead_us(), self.delay_us);
         let deadline_us = start_us.saturating_add(WAITED_TIMEOUTS_MAX * session.base().protocol.longest_timeout_us());
         let mut trial = session.sim().clone();
         let last_position = trial.steps() + WAITED_EVENTS_MAX;
-        while running_leader_near(&trial, node).is_none() {
+        while !has_result(&trial) {
             *event_budget = event_budget.saturating_sub(1);
             if trial.next_due_us() > deadline_us || trial.steps() >= last_position || !trial.step() {
                 return None;
@@ -298,10 +310,29 @@ impl Rerun {
         }
         while session.position() < trial.steps() && session.step() {
             // The original's clock stands still meanwhile.
-            self.delay_us = self.delay_after_us(self.taken_turns.len()) + session.playhead_us() - start_us;
+            self.delay_us = start_delay_us + session.playhead_us() - start_us;
             self.examine_last_step(session, None);
         }
-        Some((running_leader_near(session.sim(), node)?, session.playhead_us() - start_us))
+        Some(())
+    }
+
+    /// Lets time pass until a running leader is near `node`, and returns that leader.
+    fn await_leader(&mut self, session: &mut Session, node: ReplicaId, event_budget: &mut u64) -> Option<ReplicaId> {
+        self.await_result(session, event_budget, |sim| running_leader_near(sim, node).is_some())?;
+        running_leader_near(session.sim(), node)
+    }
+
+    /// Lets time pass for a request that is under way, until it is committed.
+    fn await_commit(&mut self, session: &mut Session, payload: Payload, event_budget: &mut u64) {
+        let start_offset = session.sim().committed_log().end_offset();
+        let is_committed = |sim: &Sim| {
+            let log = sim.committed_log();
+            let mut new_entries = (start_offset..log.end_offset()).filter_map(|offset| log.get(offset));
+            new_entries.any(|entry| entry.payload == payload || is_configuration(entry.payload) && is_configuration(payload))
+        };
+        if is_under_way(session.sim(), payload) {
+            self.await_result(session, event_budget, is_committed);
+        }
     }
 
     fn take_next_turn(&mut self, session: &mut Session, event_budget: &mut u64) -> Option<()> {
@@ -313,39 +344,34 @@ impl Rerun {
         match &turn.aim {
             Aim::Move(intended) => self.make_move(session, intended, event_budget),
             Aim::Takeover(takeover) => self.complete_takeover(session, *takeover, turn.positions.end, event_budget),
+            Aim::Commit(payload) => self.await_commit(session, *payload, event_budget),
         }
         self.taken_turns.push(TakenTurn { positions: start..session.position(), delay_us: self.delay_us });
         Some(())
     }
 
     fn complete_takeover(&mut self, session: &mut Session, takeover: Takeover, position: u64, event_budget: &mut u64) {
-        let chosen_node = takeover.winner;
-        if self.awaits_timers
-            && running_leader_near(session.sim(), chosen_node).is_none()
-            && let Some((winner, duration_us)) = self.await_leader(session, chosen_node, event_budget)
+        if running_leader_near(session.sim(), takeover.winner).is_some()
+            || self.await_leader(session, takeover.winner, event_budget).is_none()
         {
-            let kind = DeviationKind::VotersWaited { duration_us, winner, chosen_node };
-            self.record(session, Some(takeover.cause), position, kind);
-            if takeover.ends_round {
-                self.deliver_all(session);
-            }
+            return;
+        }
+        // After a resignation, the wait needs no sentence of its own.
+        if let Some(cause) = takeover.cause.filter(|cause| self.was_vote_refused && is_forced_timeout(cause.command)) {
+            self.record(session, cause, position, DeviationKind::VotersWaited(takeover.winner));
+        }
+        if takeover.ends_round {
+            self.deliver_all(session);
         }
     }
 
     fn make_move(&mut self, session: &mut Session, intended: &IntendedMove, event_budget: &mut u64) {
         let original = &intended.original;
-        if let Some(original_standing) = intended.standing.as_ref().filter(|_| self.deviations.is_empty()) {
-            self.standing = self.standing.next(session.sim());
-            if let Some(difference) = self.standing.difference(original_standing, session.sim()) {
-                let position = original.start();
-                self.record(session, self.last_start(position), position, DeviationKind::Result(difference));
-            }
-        }
         let actions = chosen_actions(original);
         drop_crossing_messages(session, original, &Vec::from_iter(actions.iter().map(|action| action.command)));
         for &action in actions {
             if let Err(failure) = self.repeat_action(session, intended, action, event_budget) {
-                self.record(session, Some(action), action.step + 1, DeviationKind::Failed(failure));
+                self.record(session, action, action.step + 1, DeviationKind::Failed(failure));
             }
         }
         self.pause = Pause::START;
@@ -362,7 +388,7 @@ impl Rerun {
         if let Some(leader) = leader_near(session.sim(), node) {
             return Ok(leader);
         }
-        let Some((winner, duration_us)) = self.await_leader(session, node, event_budget) else {
+        let Some(winner) = self.await_leader(session, node, event_budget) else {
             let has_other_leader = session.leader().is_some();
             return Err(if has_other_leader {
                 Failure::LeaderOutOfReach
@@ -370,7 +396,7 @@ impl Rerun {
                 Failure::Hindered(Hindrance::NoLeader)
             });
         };
-        self.record(session, Some(request), request.step + 1, DeviationKind::RequestWaited { duration_us, winner });
+        self.record(session, request, request.step + 1, DeviationKind::RequestWaited(winner));
         // A new leader accepts some requests only after its followers have responded.
         self.deliver_all(session);
         Ok(winner)
@@ -404,15 +430,14 @@ impl Rerun {
             catch_up(session, action.place(), node).map_err(|_| Failure::Hindered(Hindrance::RunIsFull))?;
         }
         if is_forced_timeout(action) {
-            self.awaits_timers = false;
+            self.was_vote_refused = false;
         }
         if let Command::Transfer { replica, .. } = action
             && session.base().protocol.has_resignation()
             && is_leader(session.sim(), replica)
         {
             action = Command::Resign { replica };
-            self.awaits_timers = true;
-            self.record(session, Some(original), original.step + 1, DeviationKind::Resigned(replica));
+            self.record(session, original, original.step + 1, DeviationKind::Resigned(replica));
         }
         let kind = intended.original.kind;
         let is_request =

@@ -1,13 +1,13 @@
-//! Reads from a run what the user meant, as a list of *turns* for a [rerun](super::Rerun). A turn is a move, or the end
-//! of an election that the user has started.
+//! Reads from a run what the user meant, as a list of *turns* for a [rerun](super::Rerun). A turn is a move, or a
+//! result that the rerun gets time for: the end of an election, or the commit of one of the user's requests.
 
 use super::derive::{Move, MoveKind, is_leader, visit_moves};
-use super::series::{is_directly_followed, is_forced_timeout, starts_something};
+use super::series::{is_directly_followed, is_forced_timeout};
 use super::side_effects::is_delivery_at;
-use super::standing::Standing;
-use crate::raft::{Family, MemberChange, ReplicaId, RoleKind};
+use crate::raft::{Family, MemberChange, Payload, ReplicaId, RoleKind};
 use crate::session::Session;
-use crate::sim::{Command, Mark, MarkKind, Placed};
+use crate::sim::{Command, Mark, MarkKind, Placed, Sim, Writes};
+use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 
 #[derive(Clone, Debug)]
@@ -17,15 +17,14 @@ pub(super) struct IntendedMove {
     pub is_for_leader: bool,
     /// The node that it makes a voter, if the user has left it to *Add node* or to the leader to bring it up to date.
     pub joining_node: Option<ReplicaId>,
-    /// The standing of the original run before it, if it starts something new.
-    pub standing: Option<Standing>,
 }
 
-/// A node has won the election that a forced timeout or a transfer had started.
+/// A node has won an election.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Takeover {
     pub winner: ReplicaId,
-    pub cause: Placed,
+    /// The forced timeout or the transfer that has started the election, if one has.
+    pub cause: Option<Placed>,
     /// Whether the user has also delivered all messages that followed the win.
     pub ends_round: bool,
 }
@@ -34,6 +33,8 @@ pub(super) struct Takeover {
 pub(super) enum Aim {
     Move(Box<IntendedMove>),
     Takeover(Takeover),
+    /// The original has committed this write or configuration.
+    Commit(Payload),
 }
 
 #[derive(Clone, Debug)]
@@ -86,7 +87,22 @@ fn start_of_catching_up(original: &Session, request: Placed, node: ReplicaId) ->
     (start.command == Command::Restart { replica: node, is_wiped: false }).then_some(start.step + 1)
 }
 
-pub(super) const fn starts_election(command: Command) -> bool {
+pub(super) const fn is_win(mark: &Mark) -> bool {
+    matches!(mark.kind, MarkKind::Became { role: RoleKind::Leader, .. })
+}
+
+/// The key and the value that an action writes. Of a batch, that is the last write.
+pub(super) fn written_by(sim: &Sim, command: Command) -> Option<(u16, u64)> {
+    match command {
+        Command::Append { key, value, count, .. } => Some((key, value.wrapping_add(count.checked_sub(1)?.into()))),
+        Command::ClientRequest { client, key, value } => {
+            (sim.clients().get(usize::from(client))?.options().writes == Writes::Set).then_some((key, value))
+        }
+        _ => None,
+    }
+}
+
+const fn starts_election(command: Command) -> bool {
     is_forced_timeout(command) || matches!(command, Command::Transfer { .. })
 }
 
@@ -99,30 +115,67 @@ pub(super) fn win_after(original: &Session, cause: Placed) -> Option<Mark> {
     let deadline_us = cause.at_us.saturating_add(original.base().protocol.vote_timeout_us());
     let later_marks = &original.marks()[original.marks().partition_point(|mark| mark.step <= cause.step)..];
     let mut marks_in_time = later_marks.iter().take_while(|mark| mark.at_us <= deadline_us);
-    let win = marks_in_time.find(|mark| matches!(mark.kind, MarkKind::Became { role: RoleKind::Leader, .. }))?;
+    let win = marks_in_time.find(|mark| is_win(mark))?;
     candidate.is_none_or(|node| node == win.replica).then_some(*win)
 }
 
-/// Inserts a turn after each win that the user has brought about.
-fn add_takeovers(turns: &mut Vec<Turn>, original: &Session) {
-    let mut last_win_position = None;
+pub(super) const fn is_configuration(payload: Payload) -> bool {
+    matches!(payload, Payload::Members { .. } | Payload::Voters { .. })
+}
+
+/// The user's writes, by their keys and values.
+pub(super) fn user_writes(original: &Session) -> BTreeSet<(u16, u64)> {
+    let commands = original.actions().iter().map(|action| action.command);
+    let planned_commands = original.scheduled().iter().map(|plan| plan.command);
+    commands.chain(planned_commands).filter_map(|command| written_by(original.sim(), command)).collect()
+}
+
+/// The last of the committed entries at some offsets that the user has asked for.
+pub(super) fn requested_entry(sim: &Sim, offsets: Range<u64>, user_writes: &BTreeSet<(u16, u64)>) -> Option<Payload> {
+    let mut payloads = offsets.filter_map(|offset| sim.committed_log().get(offset)).map(|entry| entry.payload);
+    payloads.rfind(|payload| match *payload {
+        Payload::Set { key, value } => user_writes.contains(&(key, value)),
+        payload => is_configuration(payload),
+    })
+}
+
+/// Adds a turn after each win, and after each commit that the user has asked for. `turns` has only moves so far.
+fn add_results(turns: &mut Vec<Turn>, original: &Session) {
     // A node may have been timed out several times, and the last of these has started its winning election.
-    for &cause in original.actions().iter().rev().filter(|action| starts_election(action.command)) {
-        let Some(win) = win_after(original, cause).filter(|win| Some(win.step) != last_win_position) else { continue };
-        last_win_position = Some(win.step);
-        let index = turns.partition_point(|turn| turn.positions.start < win.step);
-        let winning_move = turns[..index].last().and_then(Turn::as_move).filter(|earlier| earlier.end() >= win.step);
-        let end = winning_move.map_or(win.step, Move::end);
-        let ends_round = winning_move.is_some_and(|earlier| earlier.kind == MoveKind::Round);
-        let aim = Aim::Takeover(Takeover { winner: win.replica, cause, ends_round });
-        turns.insert(index, Turn { aim, positions: end - 1..end, at_us: win.at_us });
+    let attempts = original.actions().iter().filter(|action| starts_election(action.command));
+    let causes: BTreeMap<u64, Placed> =
+        attempts.filter_map(|&cause| Some((win_after(original, cause)?.step, cause))).collect();
+    let final_sim = original.after_step(original.length()).unwrap_or_else(|| original.sim().clone());
+    let (user_writes, move_count, mut committed_end) = (user_writes(original), turns.len(), 0);
+    for mark in original.marks() {
+        let earlier_moves = &turns[..turns[..move_count].partition_point(|turn| turn.positions.start < mark.step)];
+        let own_move = earlier_moves.last().and_then(Turn::as_move).filter(|earlier| earlier.end() >= mark.step);
+        let aim = match mark.kind {
+            MarkKind::Committed { end } => {
+                let offsets = std::mem::replace(&mut committed_end, end)..end;
+                let Some(payload) = requested_entry(&final_sim, offsets, &user_writes) else { continue };
+                Aim::Commit(payload)
+            }
+            _ if is_win(mark) => Aim::Takeover(Takeover {
+                winner: mark.replica,
+                cause: causes.get(&mark.step).copied(),
+                ends_round: own_move.is_some_and(|earlier| earlier.kind == MoveKind::Round),
+            }),
+            _ => continue,
+        };
+        let end = own_move.map_or(mark.step, Move::end);
+        // A custom state has its leader and its commits from the start.
+        if end > 0 {
+            turns.push(Turn { aim, positions: end - 1..end, at_us: mark.at_us });
+        }
     }
+    // The sort is stable, so a result follows the move that has brought it about.
+    turns.sort_by_key(|turn| turn.positions.end);
 }
 
 /// The turns of a whole run, followed by its scheduled actions.
 pub(super) fn turns_of(original: &Session) -> Vec<Turn> {
     let mut turns: Vec<Turn> = Vec::new();
-    let mut standing = Standing::default();
     let leader_brings_up_to_date = original.base().protocol.family() == Family::PAPER;
     visit_moves(original, 0..u64::MAX, &mut |sim, made_move| {
         let action = made_move.actions[0];
@@ -132,26 +185,20 @@ pub(super) fn turns_of(original: &Session) -> Vec<Turn> {
             None if leader_brings_up_to_date => {}
             None => joining_node = None,
         }
-        let is_new_start = starts_something(made_move.series().main_action());
-        if is_new_start {
-            standing = standing.next(sim);
-        }
         let node = action.command.place();
         turns.push(Turn::of_move(IntendedMove {
             is_for_leader: readdressed(action.command, node).is_some() && is_leader(sim, node),
             joining_node,
-            standing: is_new_start.then(|| standing.clone()),
             original: made_move,
         }));
     });
-    add_takeovers(&mut turns, original);
+    add_results(&mut turns, original);
     let last_position = turns.last().map_or(0, |turn| turn.positions.end);
     turns.extend(original.scheduled().iter().map(|&plan| {
         Turn::of_move(IntendedMove {
             original: Move::scheduled(plan, last_position),
             is_for_leader: readdressed(plan.command, plan.command.place()).is_some(),
             joining_node: None,
-            standing: None,
         })
     }));
     turns

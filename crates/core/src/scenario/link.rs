@@ -116,6 +116,8 @@ pub(super) fn unwrap_payload(fragment: &str) -> Result<Option<Vec<u8>>, LinkErro
     if text.is_empty() {
         return Ok(None);
     }
+    // The page's own parameters may follow.
+    let text = text.split_once('&').map_or(text, |(envelope, _)| envelope);
     let text = &unescape(trim_appended_punctuation(text));
     if text.len() > FRAGMENT_MAX {
         let message = format!("the link exceeds the limit of {FRAGMENT_MAX} characters");

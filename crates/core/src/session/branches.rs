@@ -412,17 +412,22 @@ impl Session {
 
     /// Renames a branch. A name that is too long is truncated.
     pub fn name(&mut self, id: u32, name: &str) {
+        if self.branches().iter().any(|branch| branch.id == id) {
+            self.push_undo(Edit::Name(id), self.current_branch_state());
+            self.name_without_undo(id, name);
+        }
+    }
+
+    /// Like [`name`](Self::name), but it does not count as an edit.
+    pub fn name_without_undo(&mut self, id: u32, name: &str) {
         let mut name = name.trim().to_owned();
         while name.len() > NAME_BYTES_MAX {
             name.pop();
         }
-        let branch = self.current_branch_state();
         if id == self.branch_header.id {
-            self.push_undo(Edit::Name(id), branch);
             self.branch_header.name = name;
-        } else if let Some(index) = self.other_branches.iter().position(|branch| branch.header.id == id) {
-            self.push_undo(Edit::Name(id), branch);
-            Rc::make_mut(&mut self.other_branches[index]).header.name = name;
+        } else if let Some(branch) = self.other_branches.iter_mut().find(|branch| branch.header.id == id) {
+            Rc::make_mut(branch).header.name = name;
         }
     }
 

@@ -18,9 +18,12 @@ pub const TASKS: &str = "tasks";
 pub const BEAT: &str = "beat";
 /// The parameter with the position at which the answer to a shared question stops.
 pub const UNTIL: &str = "until";
-/// The parameter that shows a second run beside the first: [`COMPARED_PROTOCOL`], or the link of another branch.
+/// The parameter that shows a second run beside the first: [`COMPARED_PROTOCOL`], or the link of another run.
 pub const COMPARE: &str = "compare";
 pub const COMPARED_PROTOCOL: &str = "protocol";
+/// The parameters with the names of two compared branches. The user may have typed those, so they follow the fragment,
+/// which no server sees.
+pub const SIDE_NAMES: [&str; 2] = ["left", "right"];
 /// The parameter that opens one of the [`PANEL_NAMES`] beside the run. `disks-2` also selects a node.
 pub const PANEL: &str = "panel";
 pub const PANEL_NAMES: [&str; 4] = ["network", "disks", "membership", "branches"];
@@ -68,6 +71,18 @@ impl Screen {
 pub struct Parameters(Vec<(String, String)>);
 
 impl Parameters {
+    fn parse(text: &str) -> Self {
+        Self(form_urlencoded::parse(text.as_bytes()).into_owned().collect())
+    }
+
+    fn encode(&self) -> String {
+        let mut text = form_urlencoded::Serializer::new(String::new());
+        for (name, value) in &self.0 {
+            if value.is_empty() && !name.is_empty() { text.append_key_only(name) } else { text.append_pair(name, value) };
+        }
+        text.finish()
+    }
+
     pub fn get(&self, name: &str) -> Option<String> {
         self.0.iter().find(|(key, _)| key == name).map(|(_, value)| value.clone())
     }
@@ -229,8 +244,8 @@ pub struct Route {
     pub experiment: Option<String>,
     /// The parameters of *Change a rule*. On any screen but [`Screen::WhatIf`], they stay in `other_parameters`.
     pub rule_change: Parameters,
-    /// How the run is displayed: [`VIEW_PARAMETERS`], [`WHY`], [`NODE`], [`TASKS`], [`BEAT`], [`UNTIL`], [`PANEL`]
-    /// and [`COMPARE`].
+    /// How the run is displayed: [`VIEW_PARAMETERS`], [`WHY`], [`NODE`], [`TASKS`], [`BEAT`], [`UNTIL`], [`PANEL`],
+    /// [`COMPARE`] and [`SIDE_NAMES`].
     pub view: Parameters,
     /// The visitor's `lang`, `projector` and `embed`, and all unknown parameters, which may belong to the host.
     pub other_parameters: Parameters,
@@ -253,8 +268,9 @@ impl Route {
     pub fn parse(url: &str) -> Self {
         let url = url.replacen(query_prefix(url), "?", 1);
         let (before_fragment, fragment) = url.split_once('#').unwrap_or((&url, ""));
-        let query = before_fragment.split_once('?').map_or("", |(_, query)| query);
-        let mut query = Parameters(form_urlencoded::parse(query.as_bytes()).into_owned().collect());
+        let (fragment, after_fragment) =
+            fragment.split_once('&').filter(|_| is_encoded_content(fragment)).unwrap_or((fragment, ""));
+        let mut query = Parameters::parse(before_fragment.split_once('?').map_or("", |(_, query)| query));
         let (screen, experiment) =
             (query.take("screen").and_then(|name| Screen::from_name(&name)), query.take("experiment"));
         let screen = if experiment.is_some() { Some(Screen::WhatIf) } else { screen };
@@ -264,6 +280,7 @@ impl Route {
             && (subject.is_practice() || matches!(subject, Subject::Lesson(_) | Subject::Election));
         let mut view = query.take_all(VIEW_PARAMETERS.into_iter().chain([WHY, NODE, TASKS, BEAT, UNTIL]));
         view.0.extend(query.take_panel_and_comparison());
+        view.0.extend(Parameters::parse(after_fragment).take_all(SIDE_NAMES).0);
         Self {
             subject,
             fragment: if is_foreign_fragment { String::new() } else { fragment.to_owned() },
@@ -282,27 +299,22 @@ impl Route {
         let screen = self.screen.filter(|_| self.experiment.is_none());
         query.set("screen", screen.map(|screen| Screen::ALL[screen as usize]).map(|(_, name)| name));
         query.set("experiment", self.experiment.as_ref());
-        query.0.extend(self.rule_change.0.iter().chain(&self.view.0).cloned());
+        let mut view = self.view.clone();
+        view.take_all(SIDE_NAMES);
+        query.0.extend(self.rule_change.0.iter().cloned().chain(view.0));
         query
     }
 
     /// `site_url` is the page's URL without a query and a fragment.
     pub fn to_url(&self, site_url: &str) -> String {
-        let mut query = form_urlencoded::Serializer::new(String::new());
-        for (name, value) in self.query().0 {
-            if value.is_empty() && !name.is_empty() {
-                query.append_key_only(&name)
-            } else {
-                query.append_pair(&name, &value)
-            };
-        }
         let with_prefix =
             |prefix: &str, text: &str| if text.is_empty() { String::new() } else { format!("{prefix}{text}") };
-        format!(
-            "{site_url}{}{}",
-            with_prefix(query_prefix(site_url), &query.finish()),
-            with_prefix("#", &self.fragment)
-        )
+        let mut url = format!("{site_url}{}", with_prefix(query_prefix(site_url), &self.query().encode()));
+        if !self.fragment.is_empty() {
+            let side_names = self.view.clone().take_all(SIDE_NAMES).encode();
+            url = format!("{url}#{}{}", self.fragment, with_prefix("&", &side_names));
+        }
+        url
     }
 
     /// The route to another subject. It keeps only `other_parameters`, such as the language.

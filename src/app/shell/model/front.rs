@@ -4,7 +4,7 @@
 //! `Page::view_state` is the view state, and `Page::lesson_player` the lesson player.
 
 use super::page::Page;
-use crate::app::common::model::route::{BEAT, COMPARE, NODE, PANEL, Parameters, Route, Subject, TASKS, UNTIL, WHY};
+use crate::app::common::model::route::{BEAT, COMPARE, NODE, PANEL, Parameters, Route, SIDE_NAMES, Subject, TASKS, UNTIL, WHY};
 use crate::app::panels::protocol_view::model::url::{restore_view, selection_parameter, view_parameters};
 use crate::app::panels::share::model::targets::{Shareable, Sharing};
 use crate::lesson::Course;
@@ -74,6 +74,7 @@ impl Page {
         self.panels.why.requested_question = get_parameter(WHY);
         (self.view_state.requested_panel, self.view_state.requested_comparison) =
             (get_parameter(PANEL), get_parameter(COMPARE));
+        self.view_state.requested_side_names = SIDE_NAMES.map(&get_parameter);
         self.control().go_to_walkthrough_step(get_parameter("step").and_then(|step| step.parse().ok()).unwrap_or(1));
         self.view_state.requested_viewer = get_parameter(NODE);
         // The sentence of a lesson to show, and where playback stops to answer a shared question.

@@ -12,7 +12,7 @@ use std::rc::Rc;
 pub(super) fn toggle_option(page: &mut Page, option: RunOption, environment: &mut dyn PageEnvironment) {
     let Some(session) = page.session().filter(|_| page.context().is_sandbox()) else { return };
     let settings = option.toggled_in(session.base());
-    let earlier_change = page.toolbar.option_change.clone();
+    let earlier_change = page.toolbar.option_change.clone().filter(|change| !change.is_linked);
     let (original, moment) = match &earlier_change {
         Some(change) => (change.rerun.original(), change.rerun.original_moment(session)),
         None => (session, (session.position(), session.playhead_us())),

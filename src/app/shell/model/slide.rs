@@ -16,6 +16,7 @@ use crate::app::stage::cluster::view::clients::NamedClient;
 use crate::app::stage::cluster::view::request_receipt::RequestReceipt;
 use crate::app::stage::cluster::view::scene::Scene;
 use crate::app::stage::narration::model::caption::note_text;
+use crate::app::stage::narration::model::differences::Differences;
 use crate::app::stage::node_table::view::columns::LogSpace;
 use crate::app::stage::node_table::view::table::NodeTable;
 use crate::app::stage::node_table::view::width::TableWidth;
@@ -27,6 +28,7 @@ use crate::app::stage::run::model::lesson_player::LessonPlayer;
 use crate::app::stage::run::model::live_question::LiveQuestion;
 use crate::app::stage::run::model::protocol_view::Pane;
 use crate::app::stage::run::model::view_state::Overlay;
+use crate::label;
 use crate::raft::ReplicaSet;
 use crate::scenario::Chapter;
 use crate::session::Session;
@@ -44,6 +46,7 @@ const LOWER_CONTENT_WIDTH: f64 = 42.0;
 const LOWER_PROTOCOL_CONTENT_WIDTH: f64 = 49.0;
 const SIDE_TABLE_HEIGHT: f64 = 27.75;
 const LOWER_TABLE_HEIGHT: f64 = 11.5;
+const SIDE_HEADING_HEIGHT: f64 = 3.0;
 /// The height that a table needs besides its rows.
 const TABLE_FRAME: f64 = 4.5;
 /// The most rows that fit on a slide if each entry shows its command and its term on separate lines.
@@ -57,6 +60,8 @@ pub enum SlideShape {
     TableBelow,
     /// For a ring of many nodes.
     TextAbove,
+    /// Two compared runs beside the text, each with its heading above it and its table below.
+    Pair,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -65,6 +70,11 @@ pub struct SlideLayout {
     pub stage_width: f64,
     pub stage_height: f64,
     pub row_height: f64,
+}
+
+/// The names of the two runs that the user compares. A lesson's slide has only its main run.
+fn compared_names(run: RunContext<'_>) -> Option<[String; 2]> {
+    run.compared_run?.names(run.session?)
 }
 
 impl SlideLayout {
@@ -78,8 +88,23 @@ impl SlideLayout {
             stage_height: INNER_HEIGHT,
             row_height: row_height(SIDE_TABLE_HEIGHT),
         };
+        let has_two_runs = compared_names(page.context()).is_some();
+        if has_two_runs {
+            layout.shape = SlideShape::Pair;
+            layout.stage_width /= 2.0;
+            layout.stage_height -= SIDE_HEADING_HEIGHT;
+        }
         if page.source().arrangement((INNER_WIDTH, INNER_HEIGHT)) == Arrangement::Simple(None) {
             return (layout, None);
+        }
+        if has_two_runs {
+            layout.row_height = row_height(LOWER_TABLE_HEIGHT);
+            // Two large rings leave no space for their tables.
+            if usize::from(rows) > DETAILED_NODES_MAX {
+                return (layout, None);
+            }
+            layout.stage_height -= TABLE_FRAME + layout.row_height * f64::from(rows);
+            return (layout, Some(LogSpace { width_rem: layout.stage_width, ..LogSpace::default() }));
         }
         let is_narrow = page.table_plan.width == TableWidth::Narrow;
         let width_rem = if is_narrow { NARROW_TABLE_WIDTH } else { WIDE_TABLE_WIDTH };
@@ -140,6 +165,32 @@ impl SlideText {
     }
 }
 
+/// The second run of a comparison.
+pub struct ComparedSide {
+    /// The names of both runs.
+    pub names: [String; 2],
+    pub headlines: [String; 2],
+    pub playhead_us: u64,
+    pub scene: Rc<Scene>,
+    pub badges: Rc<[Badges]>,
+    pub request_receipt: Option<RequestReceipt>,
+    pub table: Option<Rc<NodeTable>>,
+}
+
+impl ComparedSide {
+    fn of(page: &Page, run: RunContext<'_>, source: &dyn Source, table_space: Option<LogSpace>) -> Option<Self> {
+        Some(Self {
+            names: compared_names(run)?,
+            headlines: source.side_headlines().unwrap_or_default(),
+            playhead_us: run.compared_run?.session().playhead_us(),
+            scene: Rc::new(page.compared_scene()?.clone()),
+            badges: source.badges(Side::Compared).into(),
+            request_receipt: source.compared_receipt(),
+            table: table_space.and_then(|space| source.compared_table(space.width_rem)).map(Rc::new),
+        })
+    }
+}
+
 pub struct Slide {
     pub layout: SlideLayout,
     pub text: SlideText,
@@ -153,6 +204,8 @@ pub struct Slide {
     pub callout: Option<Callout>,
     pub marked_nodes: ReplicaSet,
     pub table: Option<Rc<NodeTable>>,
+    pub differences: Differences,
+    pub compared: Option<ComparedSide>,
 }
 
 /// The question or note that the user has typed, or else one that the run has yet to pass. It is moved to the present, so
@@ -186,8 +239,8 @@ impl Slide {
         };
         if !question.chapter.is_question() {
             let slide = Self::in_context(page, page.context())?;
-            let text =
-                SlideText { headline: note_text(&question.chapter), body: slide.text.headline, ..SlideText::default() };
+            let body = if slide.compared.is_some() { String::new() } else { slide.text.headline };
+            let text = SlideText { headline: note_text(&question.chapter), body, ..SlideText::default() };
             return Some(Self { text, ..slide });
         }
         let mut view_state = page.view_state.clone();
@@ -209,9 +262,20 @@ impl Slide {
         let table_in = |table_space| {
             source.panel_contents(&|pane| pane == Pane::State, Widths { table_space, diagram_rem: 0.0 }).table
         };
+        let compared = ComparedSide::of(page, run, &*source, table_space);
+        // Each of two runs has its headline above its picture.
+        let text = match compared.as_ref().filter(|_| !run.has_open_question()) {
+            Some(ComparedSide { names: [first, second], .. }) => {
+                let headline = label!("comparison-title", first = first.as_str(), second = second.as_str());
+                SlideText { headline, ..SlideText::default() }
+            }
+            None => SlideText::of(&*source, session.names()),
+        };
         Some(Self {
             layout,
-            text: SlideText::of(&*source, session.names()),
+            text,
+            differences: source.differences(),
+            compared,
             scene: Rc::new(page.scene.clone()?),
             badges: run.with_lesson_notes(source.badges(Side::Main)).into(),
             bands: source.bands(),

@@ -3,16 +3,19 @@
 
 use crate::app::common::ui::browser;
 use crate::app::common::ui::recap::recap_list;
-use crate::app::shell::model::slide::{Slide, SlideShape};
+use crate::app::shell::model::slide::{ComparedSide, Slide, SlideShape};
 use crate::app::stage::callout::ui::{callout_annotation, callout_block};
 use crate::app::stage::callout::view::placement::place_bubble;
 use crate::app::stage::cluster::ui::drawing::ClusterView;
 use crate::app::stage::cluster::ui::viewport::Viewport;
 use crate::app::stage::cluster::view::placement::StageArea;
+use crate::app::stage::narration::ui::results::result_table_view;
 use crate::app::stage::node_table::ui::legend::legend;
 use crate::app::stage::node_table::ui::table::Table;
+use crate::app::stage::node_table::view::table::NodeTable;
 use crate::app::stage::playback::model::recorded::TravellingWave;
 use crate::raft::ReplicaSet;
+use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlElement, HtmlTemplateElement};
 use yew::prelude::*;
@@ -22,16 +25,60 @@ fn host() -> Option<HtmlElement> {
     template.content().first_element_child()?.dyn_into().ok()
 }
 
+fn table_view(table: Option<&Rc<NodeTable>>) -> Html {
+    html! {
+        if let Some(table) = table {
+            <div class="panel">
+                <Table table={table.clone()} />
+                { legend(table) }
+            </div>
+        }
+    }
+}
+
+/// The headings of two compared runs, and the second run. Each is a child of the slide, which is traced by itself.
+fn compared_view(side: &ComparedSide, viewport: &Viewport) -> Option<Html> {
+    let layout = viewport.layout.as_ref()?;
+    let heading = |(name, headline): (&String, &String)| {
+        html! {
+            <div class="slide-heading">
+                <b>{ name.clone() }</b>
+                <p>{ headline.replace(" = ", "\u{a0}=\u{a0}") }</p>
+            </div>
+        }
+    };
+    Some(html! {
+        <>
+            { for side.names.iter().zip(&side.headlines).map(heading) }
+            <ClusterView
+                scene={side.scene.clone()}
+                layout={layout.clone()}
+                arrows={viewport.motion.arrows()}
+                motion={viewport.motion.clone()}
+                selected={None}
+                pointed={ReplicaSet::default()}
+                size={Some((layout.area().width, layout.area().height))}
+                badges={side.badges.clone()}
+                request_receipt={side.request_receipt.clone()}
+                on_press={Callback::noop()}
+            />
+            { table_view(side.table.as_ref()) }
+        </>
+    })
+}
+
 pub struct SlideView {
     slide: Slide,
     viewport: Viewport,
+    compared_viewport: Viewport,
 }
 
 impl SlideView {
     /// Continues from the previous view, so that the arrows of a video keep their routes.
     pub fn new(slide: Slide, previous: Option<Self>, at_us: u64) -> Self {
         let rem = browser::rem_px();
-        let mut viewport = previous.map(|view| view.viewport).unwrap_or_default();
+        let (mut viewport, mut compared_viewport) =
+            previous.map(|view| (view.viewport, view.compared_viewport)).unwrap_or_default();
         viewport.area = Some(StageArea {
             width: slide.layout.stage_width * rem,
             height: slide.layout.stage_height * rem,
@@ -44,7 +91,13 @@ impl SlideView {
         viewport.request_receipt.clone_from(&slide.request_receipt);
         viewport.details = slide.details.clone();
         viewport.lay_out(&slide.scene, at_us, &[]);
-        Self { slide, viewport }
+        if let Some(side) = &slide.compared {
+            compared_viewport.area = viewport.area;
+            compared_viewport.badges = side.badges.clone();
+            compared_viewport.request_receipt.clone_from(&side.request_receipt);
+            compared_viewport.lay_out(&side.scene, side.playhead_us, &[]);
+        }
+        Self { slide, viewport, compared_viewport }
     }
 
     /// Positions the arrows and the timers, and passes the sizes to the styles.
@@ -52,6 +105,10 @@ impl SlideView {
         let Some((layout, host)) = self.viewport.layout.as_ref().zip(host()) else { return };
         self.viewport.motion.set_wave_progress(wave.progress, wave.only_message);
         self.viewport.motion.draw(&self.slide.scene, layout, at_us, 0.0, /* has_reduced_motion */ true);
+        if let Some((side, layout)) = self.slide.compared.as_ref().zip(self.compared_viewport.layout.as_ref()) {
+            let motion = &self.compared_viewport.motion;
+            motion.draw(&side.scene, layout, side.playhead_us, 0.0, /* has_reduced_motion */ true);
+        }
         let area = layout.area();
         for (name, pixels) in [
             ("--r", layout.radius),
@@ -65,7 +122,7 @@ impl SlideView {
 
     /// `class` selects the styles that the picture has on the page.
     pub fn view(&self, class: Classes) -> Option<Html> {
-        let Self { slide, viewport } = self;
+        let Self { slide, viewport, compared_viewport } = self;
         let Slide { text, scene, callout, .. } = slide;
         let layout = viewport.layout.as_ref()?;
         let arrows = viewport.motion.arrows();
@@ -75,12 +132,19 @@ impl SlideView {
             SlideShape::Columns => "",
             SlideShape::TableBelow => "table-below",
             SlideShape::TextAbove => "text-above",
+            SlideShape::Pair => "two-runs",
         };
         let content = html! {
             <div class={classes!("slide", shape_class, class)}>
                 <div class="slide-text">
                     <h1>{ text.headline.replace(" = ", "\u{a0}=\u{a0}") }</h1>
                     <p>{ text.body.replace(" = ", "\u{a0}=\u{a0}") }</p>
+                    if let Some(table) = &slide.differences.table {
+                        { result_table_view(table) }
+                    }
+                    if let Some(sentence) = &slide.differences.sentence {
+                        <p>{ sentence.clone() }</p>
+                    }
                     { recap_list(&text.recap, crate::label!("recap")) }
                     { for text.choices.iter().map(|choice| html! { <p class="slide-choice">{ choice.clone() }</p> }) }
                     if let (Some(callout), None) = (callout, &bubble) {
@@ -103,12 +167,8 @@ impl SlideView {
                     annotation={annotation.unwrap_or_default()}
                     on_press={Callback::noop()}
                 />
-                if let Some(table) = &slide.table {
-                    <div class="panel">
-                        <Table table={table.clone()} />
-                        { legend(table) }
-                    </div>
-                }
+                { table_view(slide.table.as_ref()) }
+                { slide.compared.as_ref().and_then(|side| compared_view(side, compared_viewport)) }
             </div>
         };
         Some(create_portal(content, host()?.into()))

@@ -46,7 +46,7 @@ fn branch_item(branch: &BranchView, &PanelContext { run, session, on_effect, .. 
                     <span class="note">{ label!("panel-you-are-here") }</span>
                 } else {
                     { button(label!("page-go-there"), &name, BranchMsg::Switch(id), on_effect) }
-                    if run.compared_run.is_some_and(|compared_run| compared_run.target() == this_branch) {
+                    if run.compared_run.is_some_and(|compared_run| compared_run.target() == Some(this_branch)) {
                         { button(label!("panel-close"), &name, BranchMsg::Compare(None), on_effect) }
                     } else {
                         { button(label!("panel-compare"), &name, BranchMsg::Compare(Some(this_branch)), on_effect) }

@@ -144,7 +144,7 @@ impl Contents {
         // The inspector can list the last event's rules. It shares a column with a chapter's text, so beside such a
         // text it does so only if the *Rules* tab is selected. Beside a list of tasks, a second list would compete.
         let has_chapter_text =
-            run.lesson_player.course().is_some() || run.scenario_chapter_index().is_some() || run.question().is_some();
+            run.lesson_player.course().is_some() || run.scenario_chapter_index().is_some() || run.has_open_question();
         let lists_rules = is_protocol_view
             && !is_playing
             && !has_executors

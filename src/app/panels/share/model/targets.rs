@@ -4,8 +4,9 @@
 use super::endings::{AnswerPreview, EndingOption, ending_options};
 use super::links::without_passed_question;
 use crate::app::common::model::fields::Fields;
-use crate::app::common::model::route::{BEAT, LessonLink, NODE, PANEL, Parameters, Route, Subject, UNTIL, WHY};
+use crate::app::common::model::route::{BEAT, COMPARE, LessonLink, NODE, PANEL, Parameters, Route, Subject, UNTIL, WHY};
 use crate::app::stage::election::model::{election_fragment, is_by_hand};
+use crate::app::stage::run::model::comparison::{ComparedRun, ComparisonTarget};
 use crate::app::stage::run::model::context::RunContext;
 use crate::app::stage::run::model::ending::default_ending;
 use crate::label;
@@ -90,6 +91,10 @@ pub struct Sharing {
     pub answer: Option<AnswerPreview>,
     /// Whether the link has a question that can take over the screen. A lesson keeps the screen for itself.
     pub can_ask_live: bool,
+    /// Says what the link leaves out of the sender's screen.
+    pub omission: Option<String>,
+    /// Whether the sender compares two runs, which neither an embed nor a walkthrough can do.
+    pub has_comparison: bool,
 }
 
 impl Sharing {
@@ -158,6 +163,17 @@ impl Shareable<'_> {
         view_parameters
     }
 
+    /// Says what a link to the run leaves out. It holds one branch, and a second only in a comparison.
+    fn omission(&self) -> Option<String> {
+        if self.run.has_comparison() && self.view_parameters.get(COMPARE).is_none() {
+            return Some(label!("share-omits-comparison"));
+        }
+        let compared_target = self.run.compared_run.and_then(ComparedRun::target);
+        let linked_count = 1 + usize::from(matches!(compared_target, Some(ComparisonTarget::Branch(_))));
+        let omitted_count = self.session.branches().len().saturating_sub(linked_count);
+        (omitted_count > 0).then(|| label!("share-omits-branches", count = omitted_count))
+    }
+
     /// Sets the route of `sharing` to the run. If the run carries one question, this also lists and selects its
     /// endings.
     fn set_run_link(&self, sharing: &mut Sharing, fields: &Fields) {
@@ -168,6 +184,7 @@ impl Shareable<'_> {
             !is_start && (self.run.question_ending_ahead().is_some() || self.run.is_at_question_ending());
         let run = session.with_author_note(if is_answering { shared_run } else { without_passed_question(shared_run) });
         sharing.route = Route { fragment: run.to_link(), view: self.view_parameters.clone(), ..Route::default() };
+        sharing.omission = self.omission();
         if is_start {
             // *Why?* would open at the moment that it explains.
             sharing.route.view.take(WHY);
@@ -215,6 +232,8 @@ impl Shareable<'_> {
             ending_index: 0,
             answer: None,
             can_ask_live: false,
+            omission: None,
+            has_comparison: self.run.has_comparison(),
         };
         let walkthrough = || self.walkthrough.and_then(|walkthrough| walkthrough.link().ok()).unwrap_or_default();
         match (sharing.target(), self.run.lesson_player.latest()) {

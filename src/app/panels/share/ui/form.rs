@@ -159,6 +159,9 @@ pub fn Share(props: &ShareProps) -> Html {
                 <h1 class="headline" tabindex="-1">{ label!("author-share") }</h1>
                 { picker }
                 { share_walkthrough(walkthrough, &sharing.route, presentation_field, on_open_editor, &copied_text) }
+                if sharing.has_comparison {
+                    <p class="note">{ label!("share-walkthrough-omits-comparison") }</p>
+                }
             </section>
         };
     }
@@ -181,6 +184,9 @@ pub fn Share(props: &ShareProps) -> Html {
             } else {
                 { ending_picker(sharing, &on_ending) }
                 { link_controls(&address::shared(&sharing.route), &link_label, &copied_text, on_ask) }
+                if let Some(omission) = &sharing.omission {
+                    <p class="note">{ omission.clone() }</p>
+                }
             }
             if let Some(walkthrough) = walkthrough {
                 <p class="do">
@@ -386,13 +392,18 @@ fn ExportSections(ExportSectionsProps { share_props: share, copied_text }: &Expo
                 </>
             }) }
             { collapsible_section(label!("share-embed"), label!("share-for-web-pages"), html! {
-                <p class="buttons">
-                    <CopyButton
-                        label={label!("share-copy-embed-code")}
-                        text={embed_code.clone()}
-                        last_copied_text={copied_text.clone()}
-                    />
-                </p>
+                <>
+                    <p class="buttons">
+                        <CopyButton
+                            label={label!("share-copy-embed-code")}
+                            text={embed_code.clone()}
+                            last_copied_text={copied_text.clone()}
+                        />
+                    </p>
+                    if share.sharing.has_comparison {
+                        <p class="note">{ label!("share-embed-omits-comparison") }</p>
+                    }
+                </>
             }) }
             { collapsible_section(label!("share-download"), label!("share-file"), html! {
                 <>

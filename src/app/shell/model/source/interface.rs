@@ -12,6 +12,7 @@ use crate::app::stage::cluster::view::clients::NamedClient;
 use crate::app::stage::cluster::view::request_receipt::RequestReceipt;
 use crate::app::stage::cluster::view::scene::Scene;
 use crate::app::stage::narration::model::caption::Caption;
+use crate::app::stage::narration::model::differences::Differences;
 use crate::app::stage::node_table::view::table::NodeTable;
 use crate::app::stage::run::model::context::RunContext;
 use crate::app::stage::run::model::controls::{Controls, PlaybackControls};
@@ -138,9 +139,9 @@ pub trait Source {
         None
     }
 
-    /// The sentences on how a compared or repeated run goes differently.
-    fn differences(&self) -> Vec<String> {
-        Vec::new()
+    /// The results of a compared or repeated run, beside those of the current one.
+    fn differences(&self) -> Differences {
+        Differences::default()
     }
 
     /// The card with a lesson's current chapter. It is shown instead of the narration, and may quote it.

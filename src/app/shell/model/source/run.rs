@@ -20,7 +20,7 @@ use crate::app::stage::cluster::view::requests::{show_last_request, shown_receip
 use crate::app::stage::cluster::view::scene::{Scene, scene};
 use crate::app::stage::cluster::view::walls::{clear_old_crosses, finish_lost_arrows, keep_recent_drops};
 use crate::app::stage::narration::model::caption::{Caption, caption};
-use crate::app::stage::narration::model::differences::{differences, side_headlines};
+use crate::app::stage::narration::model::differences::{Differences, differences, side_headlines};
 use crate::app::stage::narration::model::{idle_time, narrate};
 use crate::app::stage::node_table::view::run::{TableOptions, node_table};
 use crate::app::stage::node_table::view::table::NodeTable;
@@ -220,7 +220,7 @@ impl Source for RunSource<'_> {
         side_headlines(self.context)
     }
 
-    fn differences(&self) -> Vec<String> {
+    fn differences(&self) -> Differences {
         differences(self.context)
     }
 

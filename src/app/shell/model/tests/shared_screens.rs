@@ -1,6 +1,11 @@
 //! A link and a reload open the screen that the sender saw.
 
 use super::tab::{BrowserTab, Random};
+use crate::app::common::view::options::RunOption;
+use crate::app::panels::protocol_view::model::contents::Widths;
+use crate::app::shell::model::slide::Slide;
+use crate::sim::Command;
+use crate::app::stage::run::model::protocol_view::Pane;
 use crate::app::panels::why::model::WhyMsg;
 use crate::app::shell::model::message::PageMsg;
 use crate::app::stage::cluster::model::actions::{ClusterAction, Selected};
@@ -199,6 +204,86 @@ fn a_hosts_own_panel_and_compare_parameters_stay_and_a_damaged_branch_is_reporte
 
     let tab = BrowserTab::open(&format!("?compare={}#{link}", &link[..link.len() - 4]));
     assert!(tab.page().compared_run.is_none() && tab.page().notice_text().unwrap().0.contains("compare"));
+}
+
+/// A branch in which node 2 has crashed, compared with the original.
+fn compared_branches() -> BrowserTab {
+    let mut sender = BrowserTab::sandbox();
+    elect(&mut sender, ReplicaId(0));
+    sender.send(Effect::Playback(PlaybackMsg::GoToStep(2)));
+    sender.crash(2);
+    sender.send(Effect::Branches(BranchMsg::Compare(Some(ComparisonTarget::Branch(0)))));
+    sender
+}
+
+#[test]
+fn compared_branches_keep_their_names_and_no_name_is_in_the_query() {
+    let mut sender = compared_branches();
+    for (name, caption) in [("", "Branch 2 and Original"), ("Crash & burn #2", "Crash & burn #2 and Original")] {
+        sender.send(Effect::Branches(BranchMsg::Name(1, name.to_owned())));
+        let link = share(&mut sender, "");
+        assert!(!link.split('#').next().unwrap().contains("Crash"), "{link}");
+        let mut recipient = BrowserTab::open(&link);
+        for _ in 0..2 {
+            recipient.play(PageMsg::Tick(0.0));
+            assert_eq!(recipient.page().source().caption().unwrap().text, caption, "{link}");
+            recipient.reload();
+        }
+        let run = crate::scenario::Run::from_link(link.split_once('#').unwrap().1).unwrap().unwrap();
+        assert_eq!(run.commands, sender.page().session().unwrap().actions());
+    }
+}
+
+#[test]
+fn a_picture_has_both_runs_and_their_results() {
+    let mut sender = compared_branches();
+    share(&mut sender, "");
+    let slide = Slide::of(sender.page()).unwrap();
+    assert_eq!(slide.text.headline, "Branch 2 and Original");
+    assert_eq!(*slide.compared.unwrap().scene, *sender.page().compared_scene().unwrap());
+    assert!(slide.differences.table.is_some());
+}
+
+#[test]
+fn the_sentence_on_an_option_survives_a_link_and_a_reload() {
+    let mut sender = BrowserTab::sandbox();
+    elect(&mut sender, ReplicaId(0));
+    elect(&mut sender, ReplicaId(3));
+    sender.play(Effect::ToggleOption(RunOption::PreVote));
+    let expected = screen(&sender);
+    assert!(sender.page().source().differences().sentence.unwrap().starts_with("With PreVote"));
+    sender.reload();
+    assert_screen(&mut sender, &expected, "the sender's reload");
+    assert_screen(&mut BrowserTab::open(&share(&mut sender, "")), &expected, "the link");
+}
+
+#[test]
+fn share_says_what_the_link_leaves_out() {
+    let mut sender = compared_branches();
+    let omission = |tab: &BrowserTab| tab.page().sharing().unwrap().omission.unwrap_or_default();
+    assert_eq!(omission(&sender), "");
+    sender.send(Effect::Branches(BranchMsg::Compare(None)));
+    assert_eq!(omission(&sender), "This link leaves out your other branch.");
+
+    // These values do not compress.
+    let write = |index: u64| Command::Append { replica: ReplicaId(0), key: 0, value: index.pow(5) % 999_983, count: 1 };
+    (0..600).map(write).for_each(|command| sender.send(Effect::perform([command])));
+    sender.send(Effect::Branches(BranchMsg::Switch(0)));
+    sender.send(Effect::Branches(BranchMsg::Compare(Some(ComparisonTarget::Branch(1)))));
+    assert!(omission(&sender).ends_with("leaves out the comparison."));
+}
+
+#[test]
+fn a_note_keeps_the_rules_of_the_last_event() {
+    let mut sender = BrowserTab::sandbox();
+    sender.send(Effect::View(ViewMsg::ToggleProtocolView));
+    sender.play(STEP);
+    let has_rules = |note| {
+        let mut recipient = BrowserTab::open(&share(&mut sender, note));
+        recipient.play(PageMsg::Tick(0.0));
+        recipient.page().source().panel_contents(&|pane| pane == Pane::State, Widths::default()).inspection.is_some()
+    };
+    assert_eq!(["", "Look at this."].map(has_rules), [true, true]);
 }
 
 /// What a line of `screen-links.txt` records.

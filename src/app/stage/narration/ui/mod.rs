@@ -1,4 +1,5 @@
 //! Draws the narration and the status messages.
 
 pub mod notice;
+pub mod results;
 pub mod summary;

@@ -1,10 +1,12 @@
 //! Draws the [narration](crate::app::stage::narration) beside the cluster: the headline, the sentence below it,
 //! buttons such as *Why?* and *Undo*, and the hint.
 
+use super::results::result_table_view;
 use crate::app::common::ui::button::{Button, ButtonKind};
 use crate::app::common::ui::recap::recap_list;
 use crate::app::common::ui::sentence::{SentenceMsg, render_sentence};
 use crate::app::stage::narration::model::caption::Caption;
+use crate::app::stage::narration::model::differences::Differences;
 use crate::app::stage::narration::model::hint::Hint;
 use crate::app::stage::narration::model::{answered_results, spoken_move};
 use crate::app::stage::playback::model::player::PlaybackMsg;
@@ -67,8 +69,7 @@ pub struct NarrationPanelProps {
     pub has_paused_lesson: bool,
     /// The label of the *Undo* button, if there is an edit to undo.
     pub undo_label: Option<String>,
-    /// The sentences on how a compared or repeated run goes differently.
-    pub differences: Vec<String>,
+    pub differences: Differences,
     /// The position after the first event in which two compared branches differ.
     pub parting_position: Option<u64>,
     /// Whether the run has just been repeated with other options.
@@ -141,9 +142,12 @@ pub fn NarrationPanel(props: &NarrationPanelProps) -> Html {
                 }
             </p>
             { recap_list(&props.results, label!("answer-results")) }
-            { for props.differences.iter().map(|text| html! {
-                <p class="says difference" data-announce="true">{ text.clone() }</p>
-            }) }
+            if let Some(table) = &props.differences.table {
+                { result_table_view(table) }
+            }
+            if let Some(sentence) = &props.differences.sentence {
+                <p class="says difference" data-announce="true">{ sentence.clone() }</p>
+            }
             if let Some(glossary_definition) = &props.glossary_definition {
                 <p class="note" data-announce="true">{ glossary_definition.clone() }</p>
             }
@@ -218,7 +222,7 @@ pub fn NarrationPanel(props: &NarrationPanelProps) -> Html {
 pub struct Texts {
     pub title: String,
     pub caption: Option<Caption>,
-    pub differences: Vec<String>,
+    pub differences: Differences,
     pub hint: Option<Hint>,
     pub glossary_definition: Option<String>,
 }
@@ -271,7 +275,7 @@ pub fn panel(
             {is_at_answer}
             results={if is_at_answer { answered_results(run) } else { Vec::new() }}
             withholds_controls={run.withholds_controls()}
-            has_original_run={has_buttons && run.toolbar.option_change.is_some()}
+            has_original_run={has_buttons && run.toolbar.option_change.as_ref().is_some_and(|change| !change.is_linked)}
             on_effect={on_effect.clone()}
             on_sentence={on_sentence.clone()}
             on_why={on_why.clone()}

@@ -1,43 +1,16 @@
-//! Says how a [rerun](crate::moves::Rerun) under another protocol or option goes differently from its original.
+//! Says how a [rerun](crate::moves::Rerun) under another protocol or option has made a move differently, or what only
+//! one of two runs has recorded.
 
 use crate::app::stage::steps::view::move_names::series_name;
-use crate::executor::MICROS_PER_MILLI;
-use crate::moves::{Deviation, DeviationKind, Difference, Failure, Hindrance, Series};
+use crate::moves::{Deviation, DeviationKind, Failure, Hindrance, Peculiarity, Series};
 use crate::raft::{ClientResponse, RefusedRequest, ReplicaId, RequestError};
-use crate::report::entry_names::{read_result, write_text};
 use crate::report::wording::{self, language, phrases};
 use crate::session::Session;
 use crate::text::Sentence;
-use crate::{label, tr};
+use crate::tr;
 
 fn node_name(node: ReplicaId) -> Sentence {
     language().who(node)
-}
-
-fn difference_clause(difference: Difference) -> Sentence {
-    match difference {
-        Difference::Leads { node, instead_of: Some(other) } => {
-            tr!("repeat-leads-instead", node = node_name(node), other = node_name(other))
-        }
-        Difference::Leads { node, instead_of: None } => tr!("repeat-leads", node = node_name(node)),
-        Difference::AlsoLeads(node) => tr!("repeat-also-leads", node = node_name(node)),
-        Difference::DoesNotLead(node) => tr!("repeat-does-not-lead", node = node_name(node)),
-        Difference::Commits { write, count, is_fewer } => {
-            let write = write_text(write).unwrap_or_default();
-            match count {
-                0 => tr!("repeat-not-committed", write = write),
-                1 if !is_fewer => tr!("repeat-committed", write = write),
-                _ => tr!("repeat-committed-times", write = write, count = count),
-            }
-        }
-        Difference::Voter { node, is_voter } => {
-            tr!(if is_voter { "repeat-is-voter" } else { "repeat-is-no-voter" }, node = node_name(node))
-        }
-        Difference::ReadReturns { key, value } => tr!("repeat-read-returns", result = read_result(key, value)),
-        Difference::ReadUnanswered => tr!("repeat-read-unanswered"),
-        Difference::Violation { is_present: true } => tr!("repeat-violation"),
-        Difference::Violation { is_present: false } => tr!("repeat-no-violation"),
-    }
 }
 
 /// The node that has refused a move, if one has, and the clause that says why the move has failed.
@@ -68,72 +41,34 @@ fn failure_reason(repeated: &Session, failure: Failure) -> (Option<ReplicaId>, S
     }
 }
 
-/// The two runs of a rerun.
-#[derive(Clone, Copy)]
-pub struct RunPair<'a> {
-    pub original: &'a Session,
-    pub repeated: &'a Session,
-}
-
-fn describe(RunPair { original, repeated }: RunPair<'_>, opening: String, deviation: &Deviation) -> String {
-    let name = deviation.action.and_then(|action| Some(series_name(original, Series::first_of(&[action])?)));
-    let duration = |duration_us: u64| phrases(original).duration(duration_us - duration_us % MICROS_PER_MILLI);
-    let sentence = match (deviation.kind, name.unwrap_or_default()) {
-        (DeviationKind::Result(difference), name) if name.is_empty() => {
-            tr!("repeat-differs-at-once", opening = opening, difference = difference_clause(difference))
-        }
-        (DeviationKind::Result(difference), name) => {
-            tr!("repeat-differs", opening = opening, name = name, difference = difference_clause(difference))
-        }
-        (DeviationKind::Failed(failure), name) => match failure_reason(repeated, failure) {
+/// `opening` names the rules of the repeated run, as in "With PreVote".
+pub fn describe_deviation([original, repeated]: [&Session; 2], opening: String, deviation: Deviation) -> String {
+    let name = Series::first_of(&[deviation.action]).map(|series| series_name(original, series)).unwrap_or_default();
+    let sentence = match deviation.kind {
+        DeviationKind::Failed(failure) => match failure_reason(repeated, failure) {
             (Some(node), reason) => {
                 tr!("repeat-refused", opening = opening, name = name, node = node_name(node), reason = reason)
             }
             (None, reason) => tr!("repeat-failed", opening = opening, name = name, reason = reason),
         },
-        (DeviationKind::Resigned(node), _) => tr!("repeat-resigned", opening = opening, node = node_name(node)),
-        (DeviationKind::VotersWaited { duration_us, winner, chosen_node }, name) => {
-            let (duration, other) = (duration(duration_us), node_name(chosen_node));
-            if winner == chosen_node {
-                tr!("repeat-voters-waited", opening = opening, name = name, duration = duration, winner = other)
-            } else {
-                let winner = node_name(winner);
-                tr!(
-                    "repeat-voters-chose-other",
-                    opening = opening,
-                    name = name,
-                    duration = duration,
-                    winner = winner,
-                    other = other
-                )
-            }
-        }
-        (DeviationKind::RequestWaited { duration_us, winner }, name) => {
-            let (duration, winner) = (duration(duration_us), node_name(winner));
-            tr!("repeat-request-waited", opening = opening, name = name, duration = duration, winner = winner)
+        DeviationKind::Resigned(node) => tr!("repeat-resigned", opening = opening, node = node_name(node)),
+        DeviationKind::VotersWaited(node) => tr!("repeat-voters-waited", opening = opening, node = node_name(node)),
+        DeviationKind::RequestWaited(winner) => {
+            tr!("repeat-request-waited", opening = opening, name = name, winner = node_name(winner))
         }
     };
     wording::plain(original, &sentence)
 }
 
-/// Names the first of some deviations. `rules` opens that sentence, as in "With PreVote". Of the others, only the last
-/// of the `past_count` that have happened is named, so that each is named at its own moment.
-pub fn describe_deviations(
-    runs: RunPair<'_>,
-    rules: String,
-    deviations: &[Deviation],
-    past_count: usize,
-) -> Vec<String> {
-    let Some(first) = deviations.first() else { return Vec::new() };
-    let mut sentences = vec![describe(runs, rules, first)];
-    let latest_index = past_count.saturating_sub(1);
-    if latest_index > 0 {
-        sentences.push(describe(runs, label!("repeat-after-that"), &deviations[latest_index]));
-    }
-    let unnamed = deviations.iter().enumerate().skip(1).filter(|&(index, _)| index != latest_index);
-    let failure_count = unnamed.filter(|(_, deviation)| matches!(deviation.kind, DeviationKind::Failed(_))).count();
-    if failure_count > 0 {
-        sentences.push(label!("repeat-more-failed", count = failure_count));
-    }
-    sentences
+/// `opening` names the rules of `session`, the run that has the peculiarity.
+pub fn describe_peculiarity(session: &Session, opening: String, peculiarity: Peculiarity) -> String {
+    let sentence = match peculiarity {
+        Peculiarity::RefusedPreVote(node) => tr!("repeat-pre-vote-refused", opening = opening, node = node_name(node)),
+        Peculiarity::LostQuorum(node) if wording::words(session).pulls => {
+            tr!("repeat-too-few-fetches", opening = opening, node = node_name(node))
+        }
+        Peculiarity::LostQuorum(node) => tr!("repeat-no-quorum", opening = opening, node = node_name(node)),
+        Peculiarity::PreVoteRounds => tr!("repeat-pre-vote-rounds", opening = opening),
+    };
+    wording::plain(session, &sentence)
 }

@@ -1,5 +1,5 @@
-//! The values of the URL parameter `compare`. A link holds only one branch, so a compared branch travels in this
-//! parameter, encoded like a fragment.
+//! The values of the URL parameter `compare`. A link holds only one run, so a compared branch, or the original of a run
+//! with other options, travels in this parameter, encoded like a fragment.
 
 use crate::scenario::Run;
 use crate::session::{SavedBranch, Session};
@@ -10,22 +10,26 @@ const VALUE_CHARS_MAX: usize = 2_000;
 const EVENTS_MAX: u64 = 200_000;
 
 fn is_short(run: &Run) -> bool {
-    run.commands.last().is_none_or(|action| action.step <= EVENTS_MAX)
+    run.position <= EVENTS_MAX && run.commands.last().is_none_or(|action| action.step <= EVENTS_MAX)
 }
 
-/// `None` if the branch is too long. A query reaches the server, so the value has no text that the user has typed.
-pub fn branch_value(branch: &Session) -> Option<String> {
-    let mut run = branch.run().rewound();
+/// `None` if the run is too long. A query reaches the server, so the value has no text that the user has typed.
+pub fn run_value(mut run: Run) -> Option<String> {
     run.title.clear();
     run.names.clear();
     run.chapters.clear();
     is_short(&run).then(|| run.to_link()).filter(|value| value.len() <= VALUE_CHARS_MAX)
 }
 
+/// The run that a value holds, unless it is damaged or too long.
+pub fn linked_run(value: &str) -> Option<Run> {
+    Run::from_link(value).ok()?.filter(is_short)
+}
+
 /// The id of the branch that a value names. If the session has no such branch, it is added. `None` if the value is
 /// damaged, or its actions do not fit the session's cluster.
 pub fn open_branch(session: &mut Session, value: &str) -> Option<u32> {
-    let linked = Run::from_link(value).ok()?.filter(is_short)?;
+    let linked = linked_run(value)?;
     let branches = session.save_branches();
     let is_linked = |branch: &&SavedBranch| branch.run.commands == linked.commands && branch.run.plans == linked.plans;
     if let Some(branch) = branches.iter().skip(1).find(is_linked) {

@@ -3,7 +3,7 @@
 //! The user can compare with another branch (an alternative history of the same run), or with the other protocol (Raft
 //! or KRaft) under the same seed and moves. A lesson can also supply the second run itself.
 
-use super::compared_link::branch_value;
+use super::compared_link::run_value;
 use crate::app::common::model::route::COMPARED_PROTOCOL;
 use crate::app::common::view::options::with_protocol;
 use crate::app::stage::cluster::view::scene::{Scene, scene};
@@ -17,10 +17,6 @@ use crate::sim::Command;
 
 /// The most steps that the second run takes in one call, so that the page stays responsive.
 const STEPS_PER_CALL: u32 = 2_000;
-
-/// The placeholder target of a run that a lesson supplies. A variant of its own would be a breaking change to the
-/// public [`ComparisonTarget`].
-const UNUSED_TARGET: ComparisonTarget = ComparisonTarget::Branch(0);
 
 /// The run to compare with.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -56,7 +52,8 @@ fn other_protocol_settings(session: &Session) -> Run {
 /// A second run, shown side by side with the current one.
 #[derive(Clone, Debug)]
 pub struct ComparedRun {
-    target: ComparisonTarget,
+    /// What the user has selected. `None` if a lesson has supplied the run.
+    target: Option<ComparisonTarget>,
     session: Box<Session>,
     /// Makes the moves of the current run under the other protocol.
     rerun: Option<Rerun>,
@@ -65,8 +62,6 @@ pub struct ComparedRun {
     scene: Scene,
     /// Whether it has yet to catch up with the current run.
     is_behind: bool,
-    /// Whether a lesson has supplied the run, instead of the user selecting a target.
-    is_from_lesson: bool,
 }
 
 impl ComparedRun {
@@ -76,12 +71,12 @@ impl ComparedRun {
         let mut compared_run = match target {
             ComparisonTarget::Branch(id) => {
                 let branch = session.beside(id)?;
-                Self { url_parameter: branch_value(&branch), ..Self::from_session(branch, target) }
+                Self { url_parameter: run_value(branch.run().rewound()), ..Self::from_session(branch, Some(target)) }
             }
             ComparisonTarget::Protocol => Self {
                 rerun: Some(Rerun::of(session)),
                 url_parameter: Some(COMPARED_PROTOCOL.to_owned()),
-                ..Self::from_session(Session::from_run(other_protocol_settings(session)).ok()?, target)
+                ..Self::from_session(Session::from_run(other_protocol_settings(session)).ok()?, Some(target))
             },
         };
         compared_run.keep_up_with(session);
@@ -91,10 +86,10 @@ impl ComparedRun {
 
     /// Wraps the run that a lesson's chapter shows beside its own.
     pub(crate) fn from_lesson(compared_session: Session) -> Self {
-        Self { is_from_lesson: true, ..Self::from_session(compared_session, UNUSED_TARGET) }
+        Self::from_session(compared_session, None)
     }
 
-    fn from_session(compared_session: Session, target: ComparisonTarget) -> Self {
+    fn from_session(compared_session: Session, target: Option<ComparisonTarget>) -> Self {
         Self {
             target,
             scene: scene(&compared_session),
@@ -102,12 +97,11 @@ impl ComparedRun {
             rerun: None,
             url_parameter: None,
             is_behind: false,
-            is_from_lesson: false,
         }
     }
 
     pub(crate) const fn is_from_lesson(&self) -> bool {
-        self.is_from_lesson
+        self.target.is_none()
     }
 
     pub(crate) fn url_parameter(&self) -> Option<&str> {
@@ -117,8 +111,7 @@ impl ComparedRun {
     /// The names of the current run and of this one, unless a lesson has supplied it.
     pub(crate) fn names(&self, session: &Session) -> Option<[String; 2]> {
         let protocol_name = |session: &Session| words(session).protocol.to_owned();
-        match self.target {
-            _ if self.is_from_lesson => None,
+        match self.target? {
             ComparisonTarget::Branch(id) => Some([session.branch(), id].map(|id| branch_name(session, id))),
             ComparisonTarget::Protocol => Some([session, &self.session].map(protocol_name)),
         }
@@ -126,7 +119,7 @@ impl ComparedRun {
 
     /// The position after the first event in which this run and `session` differ, if they are two branches of one run.
     pub(crate) fn parting_position(&self, session: &Session) -> Option<u64> {
-        if self.is_from_lesson || self.target == ComparisonTarget::Protocol {
+        if self.target? == ComparisonTarget::Protocol {
             return None;
         }
         Some(session.first_difference(&self.session)? + 1)
@@ -134,7 +127,7 @@ impl ComparedRun {
 
     /// The branch or protocol that is being compared.
     #[must_use]
-    pub const fn target(&self) -> ComparisonTarget {
+    pub const fn target(&self) -> Option<ComparisonTarget> {
         self.target
     }
 
@@ -159,7 +152,7 @@ impl ComparedRun {
     /// Builds the content of the second run's cluster view. A lesson's run is drawn without its client.
     pub(crate) fn cluster_scene(&self) -> Scene {
         let mut scene = scene(&self.session);
-        scene.client.take_if(|_| self.is_from_lesson);
+        scene.client.take_if(|_| self.is_from_lesson());
         scene
     }
 
@@ -170,7 +163,7 @@ impl ComparedRun {
 
     /// Moves towards the moment of `session`, and leaves the scene to the caller.
     pub(crate) fn keep_up_with(&mut self, session: &Session) {
-        if self.rerun.as_ref().is_some_and(|rerun| rerun.is_outdated(session)) {
+        if self.rerun.as_mut().is_some_and(|rerun| !rerun.extend(session)) {
             return self.renew(session);
         }
         let at_us = session.playhead_us();
@@ -179,8 +172,7 @@ impl ComparedRun {
         let next_action = |run: &Session| {
             run.actions().iter().find(|action| action.step >= session.position() && action.at_us == at_us).copied()
         };
-        if self.rerun.is_none()
-            && !self.is_from_lesson
+        if matches!(self.target, Some(ComparisonTarget::Branch(_)))
             && !self.is_behind
             && next_action(session).is_some()
             && let Some(action) = next_action(&self.session)
@@ -190,15 +182,9 @@ impl ComparedRun {
         }
     }
 
-    /// What has gone differently under the other protocol, up to the moment of `session`. While the runs are moving, one
-    /// of them is often just a message ahead, so their present results count only if `is_paused`.
-    pub(crate) fn deviations(&self, session: &Session, is_paused: bool) -> Vec<Deviation> {
-        let Some(rerun) = &self.rerun else { return Vec::new() };
-        let past_count = rerun.past_deviation_count(session.position(), session.playhead_us());
-        if past_count == 0 && is_paused && !self.is_behind {
-            return Vec::from_iter(rerun.present_deviation(session, &self.session));
-        }
-        rerun.deviations()[..past_count].to_vec()
+    /// The latest move that has gone differently under the other protocol, up to the moment of `session`.
+    pub(crate) fn latest_deviation(&self, session: &Session) -> Option<Deviation> {
+        self.rerun.as_ref()?.latest_deviation(session.position(), session.playhead_us())
     }
 
     fn advance_to(&mut self, position: u64, at_us: u64) {
@@ -225,7 +211,7 @@ impl ComparedRun {
 
     /// Rebuilds the other protocol's run so that it has the same moves as `session`. A compared branch is unaffected.
     pub fn renew(&mut self, session: &Session) {
-        if self.target == ComparisonTarget::Protocol
+        if self.target == Some(ComparisonTarget::Protocol)
             && let Some(compared_run) = Self::new(session, ComparisonTarget::Protocol)
         {
             *self = compared_run;

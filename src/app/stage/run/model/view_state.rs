@@ -117,9 +117,10 @@ pub struct ViewState {
     pub(crate) requested_beat: Option<String>,
     /// The URL parameter `until`, which becomes `question_ending` once the run has opened.
     pub(crate) requested_ending: Option<String>,
-    /// The URL parameters `panel` and `compare`. They wait here until the run has opened.
+    /// The URL parameters `panel`, `compare`, `left` and `right`. They wait here until the run has opened.
     pub(crate) requested_panel: Option<String>,
     pub(crate) requested_comparison: Option<String>,
+    pub(crate) requested_side_names: [Option<String>; 2],
     /// The panel that a link opens: the open one, or the one that *Share* has replaced.
     pub(super) linked_overlay: Overlay,
     /// A shared link can ask a question about its run. This is where playback stops after the user has answered.

@@ -1,14 +1,15 @@
-//! A comparison or another option repeats what the user meant, and says where that goes differently.
+//! A comparison or another option repeats what the user meant, and shows the results of both runs.
 
 use super::first_hour::SCENES;
 use super::*;
 use crate::app::common::view::options::RunOption;
 use crate::app::stage::run::model::comparison::ComparisonTarget;
 use crate::app::stage::saved_runs::model::current::RunsMsg;
-use crate::moves::starts_something;
+use crate::milestone::{Milestone, Reached};
+use crate::moves::{Cell, Row, Subject, Trigger, compare, is_forced_timeout, starts_something};
 use crate::raft::RoleKind;
 use crate::seeds::seeds;
-use crate::sim::{Command, MarkKind};
+use crate::sim::Command;
 
 const FAILOVER: &str = "Write, Deliver all, Crash, 1, Force timeout, 2, Deliver all";
 
@@ -23,7 +24,23 @@ impl Sandbox {
     }
 
     pub(super) fn differences(&self) -> String {
-        self.visit.page.source().differences().join(" ")
+        self.visit.page.source().differences().sentence.unwrap_or_default()
+    }
+
+    /// The rows of the table, with a star before each that differs.
+    pub(super) fn table(&self) -> Vec<String> {
+        let rows = self.visit.page.source().differences().table.into_iter().flat_map(|table| table.rows);
+        rows.map(|row| format!("{}{}: {}", if row.differs { "* " } else { "" }, row.subject, row.cells.join(" | "))).collect()
+    }
+
+    fn rows(&self) -> Vec<Row> {
+        compare([self.session(), self.compared()])
+    }
+
+    fn step_until_leader(&mut self) {
+        while self.session().leader().is_none() {
+            self.click("Step");
+        }
     }
 }
 
@@ -44,32 +61,188 @@ fn move_count(session: &Session) -> usize {
     session.past_actions().iter().filter(|action| starts_something(action.command)).count()
 }
 
-/// Checks `text` against the two runs: it is silent only if they agree, and a missing move is called a failure.
-fn check_account(original: &Session, repeated: &Session, text: &str, case: &str) {
-    let has_same_results = leaders(original) == leaders(repeated)
-        && committed_values(original) == committed_values(repeated)
-        && original.sim().voters().all() == repeated.sim().voters().all()
-        && original.playhead_us() == repeated.playhead_us();
-    let claims_no_difference = text.is_empty() || text.starts_with("With and without");
-    assert!(has_same_results || !claims_no_difference, "{case}: {text}");
-    assert!(move_count(original) == move_count(repeated) || text.contains(" fail"), "{case}: {text}");
-    if let Some((_, rest)) = text.split_once(" and elect node ") {
-        let winner = ReplicaId(rest[..1].parse::<u8>().unwrap() - 1);
-        let is_win = |what| matches!(what, MarkKind::Became { role: RoleKind::Leader, .. });
-        assert!(repeated.past_marks().iter().any(|mark| mark.replica == winner && is_win(mark.kind)), "{case}: {text}");
-        assert!(repeated.playhead_us() > original.playhead_us(), "{case}: {text}");
-    }
+/// The winners of a run, found by replaying it and watching the nodes' roles.
+fn winners(session: &Session) -> Vec<ReplicaId> {
+    let (mut winners, mut known) = (Vec::new(), Vec::new());
+    session.visit_states(0, session.position(), &mut |sim| {
+        let statuses = sim.ids().filter(|&id| sim.replica(id).is_some()).map(|id| (id, sim.status(id).unwrap()));
+        for (id, status) in statuses.filter(|(_, status)| status.role == RoleKind::Leader) {
+            if !known.contains(&(id, status.epoch)) {
+                known.push((id, status.epoch));
+                winners.push(id);
+            }
+        }
+    });
+    winners
 }
 
+/// Checks a cell against its own cluster. What it calls lost must not be committed later either.
+fn check_cell(session: &Session, subject: Subject, cell: Cell, case: &str) {
+    let has_command = |is_wanted: &dyn Fn(Command) -> bool| session.past_actions().iter().any(|it| is_wanted(it.command));
+    let is_true = match (subject, cell) {
+        (Subject::Leader(number), Cell::Won { node, trigger }) => {
+            winners(session).get(number) == Some(&node)
+                && (trigger != Trigger::Forced || has_command(&|it| is_forced_timeout(it) && it.place() == node))
+        }
+        (Subject::Leader(number), Cell::Vacated(node)) => {
+            winners(session).len() == number && winners(session).last() == Some(&node) && !leaders(session).contains(&node)
+        }
+        (Subject::Leader(number), _) => winners(session).len() <= number,
+        (Subject::Write { value, .. }, _) => {
+            let count_in = |session: &Session| committed_values(session).into_iter().filter(|&it| it == value).count();
+            let is_made = has_command(&|command| {
+                matches!(command, Command::Append { value: written, .. } | Command::ClientRequest { value: written, .. } if written == value)
+            });
+            let is_never_committed = || {
+                let mut continued = session.detached();
+                let restarts = session.sim().ids().map(|replica| Command::Restart { replica, is_wiped: false });
+                restarts.chain([Command::Heal]).for_each(|command| _ = continued.act(command));
+                let end_us = continued.playhead_us() + 10_000_000;
+                while continued.playhead_us() < end_us && continued.step_unseen() {}
+                count_in(&continued) == 0
+            };
+            match cell {
+                Cell::Committed { count } => count == count_in(session),
+                Cell::NotMade => !is_made,
+                Cell::Waiting => {
+                    let is_its_loss = |reached: &Reached| {
+                        matches!(&reached.milestone, Milestone::Lost { writes }
+                            if writes.iter().any(|write| write.entry.payload == Payload::Set { key: 0, value }))
+                    };
+                    is_made && count_in(session) == 0 && !session.milestones(0..=session.position()).iter().any(is_its_loss)
+                }
+                _ => is_made && is_never_committed(),
+            }
+        }
+        (Subject::Read(_), Cell::Answered { value, .. }) => session.sim().reads().iter().any(|read| {
+            matches!(read.response, Some(crate::raft::ClientResponse::Done { value: returned, .. }) if returned == value)
+        }),
+        (Subject::Violation, _) => session.sim().violations().is_empty() == (cell == Cell::NotYet),
+        _ => true,
+    };
+    assert!(is_true, "{case}: {subject:?} is {cell:?}");
+}
+
+fn has_same_results(first: &Session, second: &Session) -> bool {
+    winners(first) == winners(second) && committed_values(first) == committed_values(second)
+}
+
+/// Checks each cell, that no difference goes unmarked, and that a missing move is called a failure.
 fn check_all_reruns(sandbox: &mut Sandbox, case: &str) {
     let original = sandbox.session().clone();
     sandbox.compare(ComparisonTarget::Protocol);
-    check_account(&original, sandbox.compared(), &sandbox.differences(), case);
+    let (rows, runs) = (sandbox.rows(), [&original, sandbox.compared()]);
+    for row in &rows {
+        runs.into_iter().zip(row.cells).for_each(|(session, cell)| check_cell(session, row.subject, cell, case));
+    }
+    assert!(has_same_results(runs[0], runs[1]) || rows.iter().any(Row::differs), "{case}: {rows:?}");
+    let has_failure = sandbox.visit.page.compared_run.as_ref().unwrap().latest_deviation(&original).is_some();
+    assert!(move_count(runs[0]) == move_count(runs[1]) || has_failure, "{case}");
+    sandbox.visit.send(Effect::Branches(BranchMsg::Compare(None)));
     for &option in RunOption::all_of(original.base().protocol.family()).iter().filter(|_| original.length() > 0) {
         sandbox.toggle(option);
-        check_account(&original, sandbox.session(), &sandbox.differences(), &format!("{case}, {option:?}"));
+        let text = sandbox.differences();
+        let claims_no_difference = text.is_empty() || text.contains(" the same");
+        assert!(has_same_results(&original, sandbox.session()) || !claims_no_difference, "{case}, {option:?}: {text}");
         sandbox.visit.send(Effect::Runs(RunsMsg::Back));
     }
+}
+
+#[test]
+fn a_comparison_does_not_depend_on_when_it_was_opened() {
+    for seed in seeds(100) {
+        let random = &mut Random::new(seed);
+        let mut sandbox = Sandbox::elected(random.pick(&Family::ALL));
+        sandbox.compare(ComparisonTarget::Protocol);
+        let mut settled_cells = Vec::new();
+        for _ in 0..8 {
+            sandbox.click_at_random(random);
+            let rows = sandbox.rows();
+            for &(subject, cell) in &settled_cells {
+                assert!(rows.iter().any(|row| (row.subject, row.cells[1]) == (subject, cell)), "seed {seed}: {rows:?}");
+            }
+            let is_settled = |row: &&Row| matches!(row.cells[1], Cell::Won { .. } | Cell::Committed { .. } | Cell::Lost);
+            settled_cells = rows.iter().filter(is_settled).map(|row| (row.subject, row.cells[1])).collect();
+        }
+        let rows = sandbox.rows();
+        sandbox.compare(ComparisonTarget::Protocol);
+        assert_eq!(sandbox.rows(), rows, "seed {seed}");
+    }
+}
+
+#[test]
+fn a_repeated_run_gets_the_time_for_a_failover_by_timers() {
+    for (family, is_live) in Family::ALL.into_iter().flat_map(|family| [(family, false), (family, true)]) {
+        let mut sandbox = Sandbox::committed(family);
+        if is_live {
+            sandbox.compare(ComparisonTarget::Protocol);
+        }
+        sandbox.click("Crash, 1");
+        sandbox.step_until_leader();
+        if !is_live {
+            sandbox.compare(ComparisonTarget::Protocol);
+        }
+        let (winner, _) = sandbox.compared().leader().unwrap();
+        assert!(sandbox.table()[2].ends_with(&format!("| node {winner}")), "{:?}", sandbox.table());
+        sandbox.toggle(RunOption::PreVote);
+        assert!(sandbox.session().leader().is_some(), "{family:?}: {}", sandbox.differences());
+    }
+}
+
+#[test]
+fn a_repeated_run_gets_the_time_for_a_commit() {
+    let mut sandbox = Sandbox::elected(Family::PAPER);
+    sandbox.click("Write");
+    sandbox.step_until("committed x = 1");
+    sandbox.compare(ComparisonTarget::Protocol);
+    assert_eq!(sandbox.table(), ["First leader: node 1 | node 1", "x = 1: committed | committed"]);
+}
+
+#[test]
+fn a_run_without_moves_differs_by_its_round_of_pre_votes() {
+    let mut sandbox = Sandbox::new(Family::PAPER);
+    sandbox.step_until_leader();
+    sandbox.toggle(RunOption::PreVote);
+    assert_eq!(
+        sandbox.differences(),
+        "The results are the same, but with PreVote, a round of pre-votes comes before an election."
+    );
+}
+
+#[test]
+fn a_resignation_is_named_instead_of_an_unrelated_move() {
+    let mut sandbox = Sandbox::of_size(Family::PAPER, 2);
+    sandbox.click("Crash, 2, Write");
+    while sandbox.session().playhead_us() < 9_000_000 {
+        sandbox.click("Step");
+    }
+    sandbox.compare(ComparisonTarget::Protocol);
+    assert_eq!(sandbox.differences(), "In KRaft, node 1 resigns because too few voters are fetching from it.");
+    assert!(sandbox.table().contains(&"* Next leader: not yet | not yet; node 1 stepped down".to_owned()));
+}
+
+#[test]
+fn runs_with_the_same_results_have_headlines_about_the_same_one() {
+    for seed in seeds(100) {
+        let mut sandbox = Sandbox::linked(&Run::newcomer().at_start(seed).into_new_sandbox());
+        sandbox.click("Force timeout, 1, Deliver all, Partition, 1, Split, Write");
+        while leaders(sandbox.session()).len() < 2 {
+            sandbox.click("Step");
+        }
+        sandbox.click(&format!("Deliver all, Write, {}, Deliver all", leaders(sandbox.session())[1]));
+        sandbox.compare(ComparisonTarget::Protocol);
+        let [first, second] = sandbox.visit.page.source().side_headlines().unwrap();
+        let has_same_writes = sandbox.rows().iter().all(|row| !row.differs() || matches!(row.subject, Subject::Leader(_)));
+        assert!(!has_same_writes || first == second, "seed {seed}: {first} {second} {:?}", sandbox.table());
+    }
+}
+
+#[test]
+fn a_long_run_shows_the_first_row_that_differs_and_the_latest() {
+    let mut sandbox = Sandbox::elected(Family::PAPER);
+    sandbox.click("Write, Deliver all, Force timeout, 4, Deliver all, Write, Deliver all, Write, Deliver all");
+    sandbox.compare(ComparisonTarget::Protocol);
+    assert_eq!(sandbox.table(), ["* Next leader: node 4, forced | not yet", "x = 3: committed | committed"]);
 }
 
 #[test]
@@ -111,17 +284,15 @@ fn after_a_plain_failover_kraft_elects_a_leader_and_commits_the_next_write() {
         let (winner, _) = sandbox.compared().leader().unwrap();
         let [_, headline] = sandbox.visit.page.source().side_headlines().unwrap();
         assert_eq!(headline, format!("Node {winner} is the new leader."));
-        let text = sandbox.differences();
-        assert!(
-            text.starts_with("In KRaft, the voters wait ") && text.contains(&format!("elect node {winner}")),
-            "{text}"
-        );
+        assert!(sandbox.differences().starts_with("In KRaft, the voters refuse node 2’s pre-vote"));
+        let next_leader = format!("* Next leader: node 2, forced | node {winner}, by its timer");
+        assert_eq!(sandbox.table(), ["First leader: node 1 | node 1", "x = 1: committed | committed", &next_leader]);
         assert!(
             sandbox
                 .compared()
                 .actions()
                 .iter()
-                .filter(|action| crate::moves::is_forced_timeout(action.command))
+                .filter(|action| is_forced_timeout(action.command))
                 .count()
                 == 2
         );
@@ -133,7 +304,8 @@ fn after_a_plain_failover_kraft_elects_a_leader_and_commits_the_next_write() {
         sandbox.go_to(failover.0);
         assert_eq!(sandbox.compared().digests(), failover.1);
         sandbox.go_to(failover.0 - 1);
-        assert_eq!((sandbox.compared().playhead_us(), sandbox.differences()), (0, String::new()));
+        assert_eq!(sandbox.compared().playhead_us(), 0);
+        assert!(!sandbox.differences().contains("timers"));
     }
 }
 
@@ -146,7 +318,7 @@ fn the_voters_also_wait_if_the_user_steps_through_the_forced_election() {
         sandbox.click("Step");
     }
     assert!(sandbox.compared().leader().is_some());
-    assert!(sandbox.differences().starts_with("In KRaft, the voters wait "));
+    assert!(sandbox.differences().ends_with("so the election waits for their timers."));
 }
 
 #[test]
@@ -157,7 +329,7 @@ fn a_refused_pre_vote_is_the_result_while_the_leader_can_be_reached() {
     assert_eq!((sandbox.compared().playhead_us(), sandbox.compared().leader()), (0, Some((ReplicaId(0), 1))));
     assert_eq!(
         sandbox.differences(),
-        "In KRaft, the run differs after “Node 4 timed out”: node 1 is the leader instead of node 4."
+        "In KRaft, the voters refuse node 4’s pre-vote because they still follow their leader."
     );
 }
 
@@ -192,7 +364,8 @@ fn a_membership_change_is_repeated_under_the_other_protocol() {
         let mut sandbox = Sandbox::elected(family);
         sandbox.click("Write, Deliver all, Add node, Deliver all, Add node, Deliver all");
         sandbox.compare(ComparisonTarget::Protocol);
-        assert_eq!((sandbox.compared().sim().voters().all().len(), sandbox.differences()), (7, String::new()));
+        assert_eq!(sandbox.compared().sim().voters().all().len(), 7);
+        assert_eq!(sandbox.table()[2..], [6, 7].map(|node| format!("Addition of node {node}: committed | committed")));
     }
 }
 
@@ -218,7 +391,8 @@ fn a_refusal_is_named_with_its_reason_unless_the_original_was_refused_too() {
     sandbox.perform(Command::Append { replica: ReplicaId(1), key: 0, value: 1, count: 1 });
     assert_eq!(sandbox.headline(), "Node 2 refused the write.");
     sandbox.compare(ComparisonTarget::Protocol);
-    assert_eq!(sandbox.differences(), "");
+    assert_eq!(sandbox.table()[1], "x = 1: refused | refused");
+    assert!(!sandbox.differences().contains("fails"));
 }
 
 #[test]

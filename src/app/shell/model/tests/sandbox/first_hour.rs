@@ -44,6 +44,7 @@ pub(super) const SCENES: &[Scene] = &[
         "Restart, 1", "Step", "Deliver all",
     ]),
     in_raft("A failover by Step", COMMITTED, &["Crash, 1", "Step", "Step", "Step", "Step", "Step", "Step", "Step", "Step", "Step"]),
+    in_raft("A failover by timers, until the win", COMMITTED, &["Crash, 1", "Step until a node wins"]),
     in_kraft("A failover in KRaft", &[], &[
         "Force timeout, 1", "Deliver all", "Write", "Deliver all",
         "Crash, 1", "Force timeout, 2", "Deliver all", "Step until a node wins", "Deliver all", "Write", "Deliver all",
@@ -118,7 +119,7 @@ impl Sandbox {
         let (page, session) = (&self.visit.page, self.session());
         let narration = page.source().narration().unwrap();
         let mut texts = vec![("headline", narration.headline.plain(&[])), ("sentence", narration.line().plain(&[]))];
-        texts.extend(page.source().differences().into_iter().map(|text| ("option", text)));
+        texts.extend(page.source().differences().sentence.map(|text| ("option", text)));
         texts.extend(page.callout.as_ref().map(|callout| ("callout", Callout::quotation(callout))));
         texts.extend(page.hint().map(|hint| match hint {
             Hint::Advice(advice) => ("advice", advice.plain(&[])),
@@ -173,7 +174,10 @@ fn reruns(scene: &Scene, language_code: &str) -> String {
     sandbox.compare(ComparisonTarget::Protocol);
     let [_, headline] = sandbox.visit.page.source().side_headlines().unwrap();
     let mut text = format!("\n> Compare with the other protocol\nheadline  {headline}\n");
-    for sentence in sandbox.visit.page.source().differences() {
+    for row in sandbox.table() {
+        writeln!(text, "row       {row}").unwrap();
+    }
+    if let Some(sentence) = sandbox.visit.page.source().differences().sentence {
         writeln!(text, "sentence  {sentence}").unwrap();
     }
     text.push_str("\n> Repeat with each option\n");

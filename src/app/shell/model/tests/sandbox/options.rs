@@ -9,7 +9,7 @@ use crate::sim::Command;
 
 const REJOIN: &str = "Partition, 4, Split, Force timeout, 4, Force timeout, 4, Heal, Force timeout, 4, Deliver all";
 const REJOIN_DIFFERENCE: &str =
-    "With PreVote, the run differs after “Node 4 timed out”: node 1 is the leader instead of node 4.";
+    "With PreVote, node 1 remains the leader, and node 4 is not elected.";
 
 impl Sandbox {
     pub(super) fn toggle(&mut self, option: RunOption) {
@@ -82,7 +82,7 @@ fn an_option_that_makes_no_difference_says_so() {
     sandbox.toggle(RunOption::CheckQuorum);
     assert_eq!(
         sandbox.differences(),
-        "With and without CheckQuorum, each move ends with the same leader and the same committed writes."
+        "With and without CheckQuorum, the leaders and the results of your requests are the same."
     );
     sandbox.click("Step");
     assert_eq!(sandbox.differences(), "", "the original has ended");

@@ -1,13 +1,15 @@
-//! Writes and applies the URL parameters `panel` and `compare`, so that a link or a reload opens what stood beside the
-//! run. A lesson arranges its own screen, and has neither.
+//! Writes and applies the URL parameters `panel`, `compare`, `left` and `right`, so that a link or a reload opens what
+//! stood beside the run. A lesson arranges its own screen, and has neither.
 
 use super::RunControl;
-use crate::app::common::model::route::{COMPARE, COMPARED_PROTOCOL, PANEL, PANEL_NAMES, Parameters};
+use crate::app::common::model::route::{COMPARE, COMPARED_PROTOCOL, PANEL, PANEL_NAMES, Parameters, SIDE_NAMES};
 use crate::app::stage::run::model::compared_link::open_branch;
-use crate::app::stage::run::model::comparison::{ComparedRun, ComparisonTarget};
+use crate::app::stage::run::model::option_change::open_original;
+use crate::app::stage::run::model::comparison::{ComparedRun, ComparisonTarget, branch_name};
 use crate::app::stage::run::model::context::RunContext;
 use crate::app::stage::run::model::view_state::Overlay;
 use crate::text::{Failure, Notice};
+use std::rc::Rc;
 
 /// In the order of [`PANEL_NAMES`]. The other panels hold drafts, or have parameters of their own.
 const LINKED_OVERLAYS: [Overlay; 4] = [Overlay::Network, Overlay::Disks, Overlay::Membership, Overlay::Branches];
@@ -21,10 +23,32 @@ impl RunContext<'_> {
         })
     }
 
+    fn comparison_parameter(&self) -> Option<&str> {
+        match self.compared_run {
+            Some(compared_run) => compared_run.url_parameter(),
+            None => self.toolbar.option_change.as_ref()?.url_parameter.as_deref(),
+        }
+    }
+
+    /// Whether the user compares the run with another branch, another protocol or its original.
+    pub(crate) fn has_comparison(&self) -> bool {
+        self.compared_run.is_some_and(|compared_run| !compared_run.is_from_lesson())
+            || self.toolbar.option_change.is_some()
+    }
+
+    /// The names of two compared branches.
+    fn branch_names(&self) -> Option<[String; 2]> {
+        let compared_run = self.compared_run.filter(|compared_run| compared_run.url_parameter().is_some())?;
+        if compared_run.target()? == ComparisonTarget::Protocol { None } else { compared_run.names(self.session?) }
+    }
+
     pub(crate) fn add_panel_parameters(&self, parameters: &mut Parameters) {
         if self.lesson_player.course().is_none() {
             parameters.set(PANEL, self.panel_parameter());
-            parameters.set(COMPARE, self.compared_run.and_then(ComparedRun::url_parameter));
+            parameters.set(COMPARE, self.comparison_parameter());
+            for (parameter, name) in SIDE_NAMES.into_iter().zip(self.branch_names().into_iter().flatten()) {
+                parameters.set(parameter, Some(name));
+            }
         }
     }
 }
@@ -41,10 +65,22 @@ impl RunControl<'_> {
     /// Opens the comparison that a value of the URL parameter `compare` names.
     fn open_linked_comparison(&mut self, value: &str) {
         let Some(session) = self.runs.session_mut() else { return };
+        if let Some(change) = open_original(session, value) {
+            self.toolbar.option_change.get_or_insert_with(|| Rc::new(change));
+            return;
+        }
         let target = match value {
             COMPARED_PROTOCOL => Some(ComparisonTarget::Protocol),
             _ => open_branch(session, value).map(ComparisonTarget::Branch),
         };
+        if let Some(ComparisonTarget::Branch(compared_id)) = target {
+            let names = std::mem::take(&mut self.view_state.requested_side_names);
+            for (id, name) in [session.branch(), compared_id].into_iter().zip(names) {
+                if let Some(name) = name.filter(|name| *name != branch_name(session, id)) {
+                    session.name_without_undo(id, &name);
+                }
+            }
+        }
         *self.compared_run = target.and_then(|target| ComparedRun::new(session, target));
         if self.compared_run.is_none() {
             self.notice.get_or_insert(Notice::Failed(Failure::IgnoredParameters(COMPARE.to_owned())));

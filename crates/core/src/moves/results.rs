@@ -1,0 +1,316 @@
+//! Lists what a run has achieved so far, so that two runs can be compared: its leaders, what has become of the user's
+//! requests, and its first violation. Each run's results come from that run alone. They leave out terms, indexes and
+//! times, which differ between any two sets of rules.
+
+use super::derive::is_leader;
+use super::series::is_forced_timeout;
+use super::turns::{is_win, win_after, written_by};
+use crate::explain::stored_log;
+use crate::milestone::{Milestone, doomed_writes};
+use crate::raft::{ClientResponse, MemberChange, Payload, ReplicaId, ReplicaSet, RoleKind, StateMachineRequest};
+use crate::requests::{Request, open_requests};
+use crate::session::Session;
+use crate::sim::{Command, Mark, MarkKind, Placed, Property};
+use std::collections::BTreeMap;
+
+/// Finding a read again costs a short replay, so only this many of the latest are listed.
+const READS_MAX: usize = 4;
+
+/// What a row of a comparison is about.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Subject {
+    /// The winner of an election that follows this many earlier wins.
+    Leader(usize),
+    Write {
+        key: u16,
+        value: u64,
+    },
+    /// The user's read that follows this many earlier ones.
+    Read(usize),
+    Membership {
+        change: MemberChange,
+        nodes: ReplicaSet,
+    },
+    Violation,
+}
+
+/// What has started a winner's campaign.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Trigger {
+    Timer,
+    Forced,
+    Transfer,
+}
+
+/// What has become of a [`Subject`] in one run.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Cell {
+    NotYet,
+    /// The run has no such request.
+    NotMade,
+    Waiting,
+    Won {
+        node: ReplicaId,
+        trigger: Trigger,
+    },
+    /// This leader has stepped down, and has no successor yet.
+    Vacated(ReplicaId),
+    Committed {
+        count: usize,
+    },
+    /// A log still has the write, but it can no longer commit.
+    Doomed,
+    Lost,
+    Refused,
+    Answered {
+        key: u16,
+        value: Option<u64>,
+    },
+    Violated(Property),
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Row {
+    pub subject: Subject,
+    pub cells: [Cell; 2],
+}
+
+impl Row {
+    pub fn differs(&self) -> bool {
+        self.cells[0] != self.cells[1]
+    }
+}
+
+/// A result, with the position at which its subject came up.
+type Dated = (u64, Subject, Cell);
+
+/// `earlier_marks` are those before the win.
+fn trigger(session: &Session, win: Mark, earlier_marks: &[Mark]) -> Trigger {
+    let mut roles = earlier_marks.iter().rev().filter(|mark| mark.replica == win.replica).filter_map(|mark| {
+        let MarkKind::Became { role, .. } = mark.kind else { return None };
+        Some((role, mark.step))
+    });
+    let candidacy_step = roles.next().map_or(win.step, |(_, step)| step);
+    let pre_vote_step = roles.next().filter(|&(role, _)| role == RoleKind::Prospective).map(|(_, step)| step);
+    let actions = session.past_actions();
+    let earlier_actions = &actions[..actions.partition_point(|action| action.step < win.step)];
+    let start_step = pre_vote_step.unwrap_or(candidacy_step);
+    let mut campaign_actions = earlier_actions.iter().rev().take_while(|action| action.step + 1 >= start_step);
+    if campaign_actions.any(|action| is_forced_timeout(action.command) && action.command.place() == win.replica) {
+        return Trigger::Forced;
+    }
+    let transfer = earlier_actions.iter().rfind(|action| matches!(action.command, Command::Transfer { .. }));
+    if transfer.is_some_and(|&transfer| win_after(session, transfer) == Some(win)) {
+        Trigger::Transfer
+    } else {
+        Trigger::Timer
+    }
+}
+
+/// The mark with which the last leader has stepped down while it was running, unless another has won since.
+pub(super) fn last_step_down(session: &Session) -> Option<Mark> {
+    let marks = session.past_marks();
+    let win_index = marks.iter().rposition(is_win)?;
+    let is_end = |mark: &&Mark| {
+        mark.replica == marks[win_index].replica && matches!(mark.kind, MarkKind::Became { .. } | MarkKind::Stopped)
+    };
+    marks[win_index + 1..].iter().find(is_end).filter(|end| end.kind != MarkKind::Stopped).copied()
+}
+
+fn leaders(session: &Session) -> Vec<Dated> {
+    let marks = session.past_marks();
+    let wins = marks.iter().enumerate().filter(|(_, mark)| is_win(mark));
+    let won = |(number, (index, &win)): (usize, (usize, &Mark))| {
+        let cell = Cell::Won { node: win.replica, trigger: trigger(session, win, &marks[..index]) };
+        (win.step, Subject::Leader(number), cell)
+    };
+    let mut results: Vec<Dated> = wins.enumerate().map(won).collect();
+    if let Some(end) = last_step_down(session) {
+        results.push((end.step, Subject::Leader(results.len()), Cell::Vacated(end.replica)));
+    }
+    results
+}
+
+/// The end of the committed log when an action was made.
+fn committed_end_before(session: &Session, action: Placed) -> u64 {
+    let marks = &session.marks()[..session.marks().partition_point(|mark| mark.step <= action.step)];
+    let end_of = |mark: &Mark| if let MarkKind::Committed { end } = mark.kind { Some(end) } else { None };
+    marks.iter().rev().find_map(end_of).unwrap_or(0)
+}
+
+fn was_refused(session: &Session, action: Placed) -> bool {
+    session.milestones_at(action.step + 1).iter().any(|milestone| matches!(milestone, Milestone::Refused { .. }))
+}
+
+/// `None` if the write may be among the entries that the committed log no longer has.
+fn uncommitted_write(session: &Session, action: Placed, write: Payload) -> Option<Cell> {
+    let (sim, node) = (session.sim(), action.command.place());
+    let first_offset = committed_end_before(session, action);
+    if first_offset < sim.committed_log().start().end_offset {
+        return None;
+    }
+    let Command::Append { .. } = action.command else { return Some(Cell::Waiting) };
+    if doomed_writes(sim).iter().any(|doomed| doomed.entry.payload == write) {
+        return Some(Cell::Doomed);
+    }
+    let is_stored = sim.ids().filter_map(|id| stored_log(sim, id)).any(|log| {
+        (0..log.end_offset()).rev().map_while(|offset| log.get(offset)).any(|entry| entry.payload == write)
+    });
+    if !is_stored && was_refused(session, action) {
+        return Some(Cell::Refused);
+    }
+    // The write can also be in a queue, in a KRaft leader's batch, or only in a message.
+    let has_kept_its_role = !session.past_marks().iter().any(|mark| {
+        mark.step > action.step
+            && mark.replica == node
+            && matches!(mark.kind, MarkKind::Became { .. } | MarkKind::Stopped)
+    });
+    let present_epoch = sim.replica(node).and(sim.status(node)).map(|status| status.epoch);
+    let is_in_flight = sim.flights().any(|(key, flight)| {
+        let summary = flight.message.summary();
+        key.from == node && summary.entries > 0 && Some(summary.epoch) != present_epoch
+    });
+    Some(if is_stored || has_kept_its_role || is_in_flight { Cell::Waiting } else { Cell::Lost })
+}
+
+fn writes(session: &Session) -> Vec<Dated> {
+    let (sim, log) = (session.sim(), session.sim().committed_log());
+    // The last action of each write, and how often that write is committed.
+    let mut writes: BTreeMap<(u16, u64), (Placed, usize)> = BTreeMap::new();
+    for &action in session.past_actions() {
+        writes.extend(written_by(sim, action.command).map(|write| (write, (action, 0))));
+    }
+    for entry in (0..log.end_offset()).rev().map_while(|offset| log.get(offset)) {
+        if let Payload::Set { key, value } = entry.payload
+            && let Some((_, count)) = writes.get_mut(&(key, value))
+        {
+            *count += 1;
+        }
+    }
+    let dated = |((key, value), (action, count)): ((u16, u64), (Placed, usize))| {
+        let cell = match count {
+            0 => uncommitted_write(session, action, Payload::Set { key, value })?,
+            count => Cell::Committed { count },
+        };
+        Some((action.step + 1, Subject::Write { key, value }, cell))
+    };
+    writes.into_iter().filter_map(dated).collect()
+}
+
+/// `None` if the cluster no longer remembers the read.
+fn read(session: &Session, action: Placed) -> Option<Cell> {
+    let ticket = session.after_step(action.step + 1)?.reads().last()?.ticket;
+    let read = session.sim().reads().iter().find(|read| read.ticket == ticket)?;
+    Some(match read.response {
+        Some(ClientResponse::Done { value, .. }) => Cell::Answered { key: read.key, value },
+        Some(ClientResponse::NotLeader { .. } | ClientResponse::Transferring { .. }) => Cell::Refused,
+        None if session.sim().read_wait(*read).is_some() => Cell::Waiting,
+        _ => Cell::NotYet,
+    })
+}
+
+fn read_actions(session: &Session) -> impl Iterator<Item = Placed> {
+    let actions = session.past_actions().iter().copied();
+    actions.filter(|action| matches!(action.command, Command::Ask { request: StateMachineRequest::Read { .. }, .. }))
+}
+
+fn reads(session: &Session) -> Vec<Dated> {
+    let actions: Vec<_> = read_actions(session).enumerate().collect();
+    let latest_actions = actions[actions.len().saturating_sub(READS_MAX)..].iter();
+    let dated = |&(number, action): &(usize, Placed)| Some((action.step + 1, Subject::Read(number), read(session, action)?));
+    latest_actions.filter_map(dated).collect()
+}
+
+/// Whether a configuration entry has the members that a change asks for.
+fn completes(payload: Payload, change: MemberChange, nodes: ReplicaSet) -> bool {
+    let (voters, learners) = match payload {
+        Payload::Members { voters, old, learners } if old.is_empty() => (voters, learners),
+        Payload::Voters { members, .. } => (members, ReplicaSet::default()),
+        _ => return false,
+    };
+    match change {
+        MemberChange::Add => nodes.without(voters).is_empty(),
+        MemberChange::Remove => nodes.intersection(voters.union(learners)).is_empty(),
+        MemberChange::Learn => nodes.without(learners).is_empty(),
+        MemberChange::Replace => voters == nodes,
+    }
+}
+
+fn membership_changes(session: &Session) -> Vec<Dated> {
+    let (sim, log) = (session.sim(), session.sim().committed_log());
+    let mut results: Vec<Dated> = Vec::new();
+    // A change that the user has repeated counts from its last attempt.
+    for &action in session.past_actions().iter().rev() {
+        let Command::ChangeMembers { change, nodes, replica } = action.command else { continue };
+        let (subject, first_offset) = (Subject::Membership { change, nodes }, committed_end_before(session, action));
+        if results.iter().any(|&(_, listed, _)| listed == subject) || first_offset < log.start().end_offset {
+            continue;
+        }
+        let mut later_entries = (first_offset..log.end_offset()).filter_map(|offset| log.get(offset));
+        let is_open = || {
+            let is_change = |request| matches!(request, Request::Membership { .. });
+            is_leader(sim, replica) && open_requests(sim).iter().any(|open| open.node == replica && is_change(open.request))
+        };
+        let cell = if was_refused(session, action) {
+            Cell::Refused
+        } else if later_entries.any(|entry| completes(entry.payload, change, nodes)) {
+            Cell::Committed { count: 1 }
+        } else if results.iter().all(|&(.., cell)| cell == Cell::Refused) && is_open() {
+            Cell::Waiting
+        } else {
+            Cell::NotYet
+        };
+        results.push((action.step + 1, subject, cell));
+    }
+    results
+}
+
+/// The results of a run up to its present, in the order in which their subjects came up.
+fn results(session: &Session) -> Vec<Dated> {
+    let mut results = [leaders, writes, reads, membership_changes].map(|results_of| results_of(session)).concat();
+    let violation = session.sim().violations().first();
+    results.extend(violation.map(|violation| (violation.step, Subject::Violation, Cell::Violated(violation.property))));
+    results.sort_by_key(|&(position, ..)| position);
+    results
+}
+
+/// Whether a run has the request that a subject stands for.
+fn has_request(session: &Session, subject: Subject) -> bool {
+    let mut commands = session.past_actions().iter().map(|action| action.command);
+    match subject {
+        Subject::Leader(_) | Subject::Violation => false,
+        Subject::Write { key, value } => commands.any(|command| written_by(session.sim(), command) == Some((key, value))),
+        Subject::Read(number) => read_actions(session).count() > number,
+        Subject::Membership { change, nodes } => commands.any(|command| {
+            matches!(command, Command::ChangeMembers { change: made, nodes: named, .. } if (made, named) == (change, nodes))
+        }),
+    }
+}
+
+/// The results of two runs side by side. A request is left out if one run has made it, but no longer remembers its result.
+pub fn compare(runs: [&Session; 2]) -> Vec<Row> {
+    let [first_results, second_results] = runs.map(results);
+    let mut rows: Vec<(Subject, [Option<Cell>; 2])> =
+        first_results.into_iter().map(|(_, subject, cell)| (subject, [Some(cell), None])).collect();
+    // What only the second run has follows the row that precedes it there.
+    let mut next_index = 0;
+    for (_, subject, cell) in second_results {
+        let mut indexes = (next_index..rows.len()).chain(0..next_index);
+        let index = indexes.find(|&index| matches!(rows[index], (listed, _) if listed == subject)).unwrap_or_else(|| {
+            rows.insert(next_index, (subject, [None; 2]));
+            next_index
+        });
+        let (_, [_, second_cell]) = &mut rows[index];
+        *second_cell = Some(cell);
+        next_index = next_index.max(index + 1);
+    }
+    let cell_in = |session: &Session, subject, cell: Option<Cell>| match subject {
+        _ if cell.is_some() => cell,
+        Subject::Leader(_) | Subject::Violation => Some(Cell::NotYet),
+        _ => (!has_request(session, subject)).then_some(Cell::NotMade),
+    };
+    let complete = |(subject, [first, second]): (Subject, [Option<Cell>; 2])| {
+        Some(Row { subject, cells: [cell_in(runs[0], subject, first)?, cell_in(runs[1], subject, second)?] })
+    };
+    rows.into_iter().filter_map(complete).collect()
+}

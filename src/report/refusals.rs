@@ -9,9 +9,9 @@ use crate::tr;
 pub fn refusal_name(node: ReplicaId, request: RefusedRequest) -> Sentence {
     let message_id = match request {
         RefusedRequest::Failed(RequestError::Append(_)) => "refused-write",
-        RefusedRequest::Failed(RequestError::Change(ChangeError::Behind | ChangeError::Unreachable | ChangeError::TimedOut)) => {
-            "refused-unfinished-change"
-        }
+        RefusedRequest::Failed(RequestError::Change(
+            ChangeError::Behind | ChangeError::Unreachable | ChangeError::TimedOut,
+        )) => "refused-unfinished-change",
         RefusedRequest::Failed(RequestError::Change(_)) => "refused-change",
         RefusedRequest::Failed(_) => "refused-request",
         RefusedRequest::UnfinishedTransfer { .. } => "refused-unfinished-transfer",

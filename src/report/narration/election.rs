@@ -103,9 +103,8 @@ fn tally(moment: &Moment<'_>, candidates: ReplicaSet) -> Option<Statement> {
 /// Whether a leader has stepped down since it became clear that some candidates cannot win.
 fn is_step_down_newer(moment: &Moment<'_>, losers: ReplicaSet) -> bool {
     let mut news = moment.news.iter().rev();
-    let latest = news.find(|reached| {
-        matches!(reached.milestone, Milestone::SteppedDown { .. } | Milestone::TooFewVotes { .. })
-    });
+    let latest =
+        news.find(|reached| matches!(reached.milestone, Milestone::SteppedDown { .. } | Milestone::TooFewVotes { .. }));
     let Some(step_down) = latest.filter(|reached| matches!(reached.milestone, Milestone::SteppedDown { .. })) else {
         return false;
     };

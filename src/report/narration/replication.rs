@@ -72,7 +72,12 @@ fn describe_copies(session: &Session, voters: ReplicaSet, write: Sentence, count
     }
 }
 
-pub(super) fn uncommitted_write(session: &Session, open: OpenRequest, log_entry: &LogEntry, obstacles: &Obstacles) -> Statement {
+pub(super) fn uncommitted_write(
+    session: &Session,
+    open: OpenRequest,
+    log_entry: &LogEntry,
+    obstacles: &Obstacles,
+) -> Statement {
     let (sim, phrases, leader) = (session.sim(), wording::phrases(session), open.node);
     let &LogEntry { offset, entry, .. } = log_entry;
     let (write, voters) = (linked_name(sim, offset, entry), committers(sim, leader));

@@ -24,8 +24,10 @@ fn noun(hop: &Hop) -> (&'static str, &'static str) {
 
 /// Counts the lost messages: "3 heartbeats", or "3 messages" if they are of several kinds.
 fn lost_messages_phrase(lost_messages: &[Hop]) -> Sentence {
-    let shared_noun =
-        lost_messages.iter().map(noun).reduce(|shared, next| if shared == next { shared } else { ("unheard-messages", "") });
+    let shared_noun = lost_messages
+        .iter()
+        .map(noun)
+        .reduce(|shared, next| if shared == next { shared } else { ("unheard-messages", "") });
     let (message_id, rpc) = shared_noun.unwrap_or(("unheard-any-message", ""));
     tr!(message_id, count = lost_messages.len(), rpc = rpc)
 }

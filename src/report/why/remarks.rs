@@ -97,7 +97,9 @@ fn tested_effect(session: &Session, effect: Effect) -> Sentence {
         Effect::Unanswered { .. } => tr!("effect-unanswered"),
         Effect::NoTakeover { node } => tr!("effect-no-takeover", node = language().who(node)),
         Effect::NotAdded { nodes } => tr!("effect-not-added", nodes = phrases.nodes(nodes)),
-        Effect::Election { node, term } => tr!("effect-election", node = language().who(node), term = phrases.term(term)),
+        Effect::Election { node, term } => {
+            tr!("effect-election", node = language().who(node), term = phrases.term(term))
+        }
         Effect::Timeout { .. } => tr!("effect-timeout"),
         Effect::StepDown { node, .. } => tr!("effect-step-down", node = language().who(node)),
     }

@@ -272,7 +272,9 @@ const HEADLINES: &[(&str, Check)] = &[
             |node| node == leader || peers.iter().any(|peer| peer.id == id(node) && peer.matched > it.offset);
         write.has_quorum() && !write.is_old && !suffices(it.sim, &those(it.sim, is_known), &write.voter_sets, true)
     }),
-    ("{*} has reached a majority. {*}.", |it| it.write().is_some_and(|write| write.has_quorum()) && it.names_obstacle()),
+    ("{*} has reached a majority. {*}.", |it| {
+        it.write().is_some_and(|write| write.has_quorum()) && it.names_obstacle()
+    }),
     ("{*} has reached {n} (node|controller|voter)s?. {*}.", |it| {
         it.write().is_some_and(|write| it.counts_copies(&write)) && it.names_obstacle()
     }),

@@ -24,7 +24,8 @@ const PLAYED_MS: u64 = 4_000;
 
 const DONE_WORDS: [&str; 4] = ["is no longer a voter", "is now a voter", "x = 9 is committed", "answered the read"];
 const BLOCKED_WORDS: [&str; 6] = ["cannot reach", "is paused.", "stalled.", "is held", "was lost,", "cannot commit."];
-const PROGRESS_WORDS: [&str; 6] = ["must first", "has confirmed", "is being", "is becoming", "Meanwhile", "has not heard"];
+const PROGRESS_WORDS: [&str; 6] =
+    ["must first", "has confirmed", "is being", "is becoming", "Meanwhile", "has not heard"];
 
 #[derive(Clone, Copy, Debug)]
 enum Asked {
@@ -90,7 +91,8 @@ impl Scene {
     }
 
     fn release_messages(&mut self) {
-        let held: Vec<_> = self.sim().flights().filter(|(_, flight)| flight.held.is_some()).map(|(key, _)| key).collect();
+        let held: Vec<_> =
+            self.sim().flights().filter(|(_, flight)| flight.held.is_some()).map(|(key, _)| key).collect();
         for key in held {
             let (from, to, number, is_copy) = (key.from, key.to, key.number, key.is_copy);
             self.lecture.act(Command::SetHeld { from, to, number, is_copy, is_held: false });
@@ -102,7 +104,8 @@ impl Scene {
         let arguments = &link["args"];
         let listed_nodes = arguments["nodes"].as_array().cloned().unwrap_or_else(|| vec![link["node"].clone()]);
         let nodes = listed_nodes.iter().filter_map(Value::as_u64).map(|node| id(node.try_into().unwrap()));
-        let mut repair = |command: fn(ReplicaId) -> Command| nodes.clone().for_each(|node| _ = self.lecture.act(command(node)));
+        let mut repair =
+            |command: fn(ReplicaId) -> Command| nodes.clone().for_each(|node| _ = self.lecture.act(command(node)));
         match arguments["obstacle"].as_str().or(arguments["kind"].as_str()).unwrap_or_default() {
             "down" | "crash" => repair(|replica| Command::Restart { replica, is_wiped: false }),
             "paused" | "pause" => repair(|replica| Command::Resume { replica }),
@@ -145,12 +148,18 @@ impl Scene {
             let commands = session.actions().iter().map(|action| action.command);
             commands.filter(|command| !matches!(command, Command::RunNow { .. })).collect::<Vec<_>>()
         };
-        let fault = |report: &mut Report, kind: &str| report.fault(session, format!("{kind}: {text}"), || format!("{:?} after {:?}", self.asked, moves()));
+        let fault = |report: &mut Report, kind: &str| {
+            report.fault(session, format!("{kind}: {text}"), || format!("{:?} after {:?}", self.asked, moves()))
+        };
         if DONE_WORDS.iter().any(|words| text.contains(words)) && !self.is_done() {
             fault(report, "called done");
         }
         // A stall is about the cluster, and has an audit of its own.
-        if self.is_done() || !self.is_undisturbed() || text.starts_with("New writes") || text.contains("still leads, but") {
+        if self.is_done()
+            || !self.is_undisturbed()
+            || text.starts_with("New writes")
+            || text.contains("still leads, but")
+        {
             return;
         }
         let mut continued = self.clone();
@@ -211,7 +220,8 @@ fn audit_scene(seed: u64, report: &mut Report) {
     let mut lecture = Lecture::new(with_spare_node(family, SPARE_NODE, seed), Pace::Button);
     lecture.time_out(1).deliver_all();
     let node = random.pick(&[2, 3, 4, 5]);
-    let requests = [Asked::Write, Asked::Addition, Asked::Removal(node), Asked::Read, Asked::Read, Asked::Transfer(node)];
+    let requests =
+        [Asked::Write, Asked::Addition, Asked::Removal(node), Asked::Read, Asked::Read, Asked::Transfer(node)];
     // KRaft has neither reads nor transfers.
     let asked = random.pick(if family == Family::KAFKA { &requests[..3] } else { &requests });
     if !matches!(asked, Asked::Read) || random.below(4) > 0 {

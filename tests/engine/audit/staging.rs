@@ -349,7 +349,8 @@ pub fn refusals(seed: u64) -> Run {
         3 => lecture.time_out(spare),
         4 => lecture.crash(1).time_out(2).deliver_all(),
         5 => {
-            let removal = Command::ChangeMembers { replica, change: MemberChange::Remove, nodes: ReplicaSet::only(id(2)) };
+            let removal =
+                Command::ChangeMembers { replica, change: MemberChange::Remove, nodes: ReplicaSet::only(id(2)) };
             lecture.partition(&[1]).act(removal)
         }
         _ => lecture.partition(&[1]),

@@ -49,21 +49,24 @@ pub struct Recording {
 
 fn request(message: &ClassicMessage) -> Option<Value> {
     Some(match message {
-        ClassicMessage::RequestVote(RequestVote { term, last_log: last, phase, .. }) => {
-            json!({"type": if *phase == Phase::PreVote { "pre_vote" } else { "vote" }, "term": term, "log_term": last.term, "index": last.index})
+        ClassicMessage::RequestVote(RequestVote { term, last_log, phase, .. }) => {
+            let EntryId { term: log_term, index } = *last_log;
+            json!({"type": if *phase == Phase::PreVote { "pre_vote" } else { "vote" }, "term": term, "log_term": log_term, "index": index})
         }
         ClassicMessage::AppendEntries(AppendEntries {
             term,
             entries: records,
             leader_commit: commit,
-            prev_log: EntryId { term: prev_term, index: prev_index },
+            prev_log,
             ..
         }) => {
+            let EntryId { term: prev_term, index: prev_index } = *prev_log;
             let terms: Vec<_> = records.iter().flat_map(|it| it.entries()).map(|entry| entry.epoch).collect();
             json!({"type": "append", "term": term, "log_term": prev_term, "index": prev_index, "entries": terms, "commit": commit})
         }
         ClassicMessage::InstallSnapshot(InstallSnapshot { term, snapshot, .. }) => {
-            json!({"type": "snapshot", "term": term, "log_term": snapshot.last_included.term, "index": snapshot.last_included.index})
+            let EntryId { term: log_term, index } = snapshot.last_included;
+            json!({"type": "snapshot", "term": term, "log_term": log_term, "index": index})
         }
         _ => return None,
     })

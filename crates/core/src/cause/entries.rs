@@ -9,10 +9,10 @@ use super::builder::{Builder, CONTEXT, DETAIL, ESSENTIAL};
 use super::chain::{EntryId, Event, Hop, Loss, Premise, Response};
 use super::factor::{Clue, FactorKind};
 use super::journal::{Change, Fact, writes_key};
-use crate::requests::awaits_sync;
 use crate::explain::{entry_on, holders};
 use crate::milestone::{Milestone, ReadBasis};
 use crate::raft::{Payload, Replica, ReplicaId, ReplicaSet, Verdict};
+use crate::requests::awaits_sync;
 use crate::sim::{Command, Sim, TraceEventKind};
 
 /// How many followers a chain about a commit shows.

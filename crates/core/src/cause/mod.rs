@@ -46,8 +46,7 @@ mod waiting;
 pub use blame::REPLAYED_EVENTS_MAX;
 pub use builder::main_input;
 pub use chain::{
-    Blame, Chain, Claim, Effect, EntryId, Event, Hop, Link, Loss, Premise, Remark, Response, SENTENCES_MAX,
-    Topic,
+    Blame, Chain, Claim, Effect, EntryId, Event, Hop, Link, Loss, Premise, Remark, Response, SENTENCES_MAX, Topic,
 };
 pub use deviation::{Difference, LeaderProtection, Variable};
 pub use factor::{Factor, FactorKind, Part};

@@ -74,7 +74,9 @@ pub(super) const fn possible_causes(obstacle: Obstacle) -> &'static [FactorKind]
         Obstacle::Blocked => &[FactorKind::BlockedLinks],
         Obstacle::Lost | Obstacle::Dropped => &[FactorKind::MessageLoss, FactorKind::DroppedMessages],
         Obstacle::Unsent => &[],
-        Obstacle::InFlight | Obstacle::Held => &[FactorKind::Latency, FactorKind::HeldMessage, FactorKind::DelayedMessage],
+        Obstacle::InFlight | Obstacle::Held => {
+            &[FactorKind::Latency, FactorKind::HeldMessage, FactorKind::DelayedMessage]
+        }
     }
 }
 

@@ -36,7 +36,8 @@ impl Builder<'_> {
         if let Some(election) = election.filter(|_| is_about_term) {
             self.add_win(&election, None, ReplicaSet::default(), CONTEXT);
         }
-        let request_step = || request.action(self.session).map(|action| action.step + 1).filter(|&step| step <= end_step);
+        let request_step =
+            || request.action(self.session).map(|action| action.step + 1).filter(|&step| step <= end_step);
         let mut start_step = append_step.or_else(request_step).unwrap_or(0).max(election_step);
         if obstacles.single_rpc.is_none() {
             let now_us = if end_step == self.session.position() { self.session.playhead_us() } else { sim.now_us() };
@@ -64,7 +65,9 @@ impl Builder<'_> {
         match request.request {
             Request::Membership { .. } => self.add_request(&[FactorKind::MembershipChange], step),
             Request::Transfer { .. } => self.add_request(&[FactorKind::Transfer], step),
-            Request::Read(_) | Request::Write(_) => _ = self.add_link(step, Some(request.node), Event::Other, ESSENTIAL),
+            Request::Read(_) | Request::Write(_) => {
+                _ = self.add_link(step, Some(request.node), Event::Other, ESSENTIAL)
+            }
         }
     }
 

@@ -24,11 +24,14 @@ pub enum Peculiarity {
 fn refused_pre_vote(session: &Session) -> Option<Peculiarity> {
     let timeout = session.past_actions().iter().rfind(|action| is_forced_timeout(action.command))?;
     let (node, end) = (timeout.command.place(), session.position().min(timeout.step + PRE_VOTE_EVENTS_MAX));
-    let was_refused = session.milestones(timeout.step + 1..=end).iter().find_map(|reached| match reached.milestone {
-        Milestone::Defeated { nodes, cause, .. } if nodes.contains(node) => Some(cause == DefeatCause::LeaderAlive),
-        Milestone::PreVoteWon { node: winner, .. } | Milestone::Won { node: winner, .. } if winner == node => Some(false),
-        _ => None,
-    })?;
+    let was_refused =
+        session.milestones(timeout.step + 1..=end).iter().find_map(|reached| match reached.milestone {
+            Milestone::Defeated { nodes, cause, .. } if nodes.contains(node) => Some(cause == DefeatCause::LeaderAlive),
+            Milestone::PreVoteWon { node: winner, .. } | Milestone::Won { node: winner, .. } if winner == node => {
+                Some(false)
+            }
+            _ => None,
+        })?;
     was_refused.then_some(Peculiarity::RefusedPreVote(node))
 }
 
@@ -41,7 +44,10 @@ fn lost_quorum(session: &Session) -> Option<Peculiarity> {
 
 fn pre_vote_rounds(session: &Session) -> Option<Peculiarity> {
     let has_pre_vote = session.base().protocol.has_pre_vote()
-        && session.past_marks().iter().any(|mark| matches!(mark.kind, MarkKind::Became { role: RoleKind::Prospective, .. }));
+        && session
+            .past_marks()
+            .iter()
+            .any(|mark| matches!(mark.kind, MarkKind::Became { role: RoleKind::Prospective, .. }));
     has_pre_vote.then_some(Peculiarity::PreVoteRounds)
 }
 

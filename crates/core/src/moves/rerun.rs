@@ -15,7 +15,9 @@ use super::perform::{Hindrance, adapt, chosen_actions, drop_crossing_messages, p
 use super::round::{WAVES_MAX, deliveries};
 use super::series::{is_forced_timeout, starts_something};
 use super::side_effects::catch_up;
-use super::turns::{Aim, IntendedMove, Takeover, Turn, is_configuration, is_win, readdressed, requested_entry, turns_of, user_writes};
+use super::turns::{
+    Aim, IntendedMove, Takeover, Turn, is_configuration, is_win, readdressed, requested_entry, turns_of, user_writes,
+};
 use crate::milestone::refusals_in;
 use crate::raft::{ClientResponse, Family, Payload, ReplicaId, StateMachineRequest};
 use crate::requests::{Request, open_requests};
@@ -328,7 +330,8 @@ impl Rerun {
         let is_committed = |sim: &Sim| {
             let log = sim.committed_log();
             let mut new_entries = (start_offset..log.end_offset()).filter_map(|offset| log.get(offset));
-            new_entries.any(|entry| entry.payload == payload || is_configuration(entry.payload) && is_configuration(payload))
+            new_entries
+                .any(|entry| entry.payload == payload || is_configuration(entry.payload) && is_configuration(payload))
         };
         if is_under_way(session.sim(), payload) {
             self.await_result(session, event_budget, is_committed);

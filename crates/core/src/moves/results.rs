@@ -153,9 +153,10 @@ fn uncommitted_write(session: &Session, action: Placed, write: Payload) -> Optio
     if doomed_writes(sim).iter().any(|doomed| doomed.entry.payload == write) {
         return Some(Cell::Doomed);
     }
-    let is_stored = sim.ids().filter_map(|id| stored_log(sim, id)).any(|log| {
-        (0..log.end_offset()).rev().map_while(|offset| log.get(offset)).any(|entry| entry.payload == write)
-    });
+    let is_stored = sim
+        .ids()
+        .filter_map(|id| stored_log(sim, id))
+        .any(|log| (0..log.end_offset()).rev().map_while(|offset| log.get(offset)).any(|entry| entry.payload == write));
     if !is_stored && was_refused(session, action) {
         return Some(Cell::Refused);
     }
@@ -217,7 +218,8 @@ fn read_actions(session: &Session) -> impl Iterator<Item = Placed> {
 fn reads(session: &Session) -> Vec<Dated> {
     let actions: Vec<_> = read_actions(session).enumerate().collect();
     let latest_actions = actions[actions.len().saturating_sub(READS_MAX)..].iter();
-    let dated = |&(number, action): &(usize, Placed)| Some((action.step + 1, Subject::Read(number), read(session, action)?));
+    let dated =
+        |&(number, action): &(usize, Placed)| Some((action.step + 1, Subject::Read(number), read(session, action)?));
     latest_actions.filter_map(dated).collect()
 }
 
@@ -249,7 +251,8 @@ fn membership_changes(session: &Session) -> Vec<Dated> {
         let mut later_entries = (first_offset..log.end_offset()).filter_map(|offset| log.get(offset));
         let is_open = || {
             let is_change = |request| matches!(request, Request::Membership { .. });
-            is_leader(sim, replica) && open_requests(sim).iter().any(|open| open.node == replica && is_change(open.request))
+            is_leader(sim, replica)
+                && open_requests(sim).iter().any(|open| open.node == replica && is_change(open.request))
         };
         let cell = if was_refused(session, action) {
             Cell::Refused
@@ -296,10 +299,11 @@ pub fn compare(runs: [&Session; 2]) -> Vec<Row> {
     let mut next_index = 0;
     for (_, subject, cell) in second_results {
         let mut indexes = (next_index..rows.len()).chain(0..next_index);
-        let index = indexes.find(|&index| matches!(rows[index], (listed, _) if listed == subject)).unwrap_or_else(|| {
-            rows.insert(next_index, (subject, [None; 2]));
-            next_index
-        });
+        let index =
+            indexes.find(|&index| matches!(rows[index], (listed, _) if listed == subject)).unwrap_or_else(|| {
+                rows.insert(next_index, (subject, [None; 2]));
+                next_index
+            });
         let (_, [_, second_cell]) = &mut rows[index];
         *second_cell = Some(cell);
         next_index = next_index.max(index + 1);

@@ -156,7 +156,8 @@ impl<'a> Need<'a> {
         let need = Self { sim, node, peers: nothing, quorum: None, offset: None, holders: nothing, single_rpc: None };
         let (status, voters) = (sim.status(node), committers(sim, node));
         let known_leader = || status.and_then(|status| status.leader).into_iter().collect();
-        let from_majority = |heard: ReplicaSet| Self { peers: voters.all().without(heard), quorum: Some(voters), ..need };
+        let from_majority =
+            |heard: ReplicaSet| Self { peers: voters.all().without(heard), quorum: Some(voters), ..need };
         match (open.wait, open.request) {
             (Wait::Copies { .. } | Wait::OwnTermCommit, _) => {
                 let awaited_entry = uncommitted_entries(sim, node).find(|&(offset, entry)| match open.wait {
@@ -211,8 +212,10 @@ impl<'a> Need<'a> {
         }
         // A KRaft follower acknowledges an entry with its next Fetch, for which it needs no request.
         let fetches_again = sim.settings().protocol.family() == Family::KAFKA && self.holders.contains(peer);
-        let gets_request =
-            delivers(sim, node, peer) || self.is_travelling(peer, node) || sim.has_unfinished_work(peer) || fetches_again;
+        let gets_request = delivers(sim, node, peer)
+            || self.is_travelling(peer, node)
+            || sim.has_unfinished_work(peer)
+            || fetches_again;
         sim.replica(peer).is_none() || sim.is_paused(peer) || !gets_request || !delivers(sim, peer, node)
     }
 

@@ -215,10 +215,11 @@ mod tests {
     #[test]
     fn what_programs_add_behind_an_address_is_ignored() {
         let link = Run::default().to_link();
-        for tail in [".", ").", ">", "\"", ",", "*", "%0A", "%20", " \n", "!?", "%22", "%3E).", "%0a%20.%2C"] {
+        for tail in [".", ").", ">", "\"", ",", "*", "%0A", "%20", " \n", "!?", "%22", "%3E).", "%0a%20.%2C", "&left=A"]
+        {
             assert!(matches!(Run::from_link(&format!("{link}{tail}")), Ok(Some(_))), "{tail:?}");
         }
-        for tail in ["&x=1", "%41", "%2", "%", "%0", "%+d", "%é", "é%20"] {
+        for tail in ["%41", "%2", "%", "%0", "%+d", "%é", "é%20"] {
             assert_eq!(Run::from_link(&format!("{link}{tail}")), Err(LinkError::Damaged), "{tail:?}");
         }
     }

@@ -78,7 +78,11 @@ impl Parameters {
     fn encode(&self) -> String {
         let mut text = form_urlencoded::Serializer::new(String::new());
         for (name, value) in &self.0 {
-            if value.is_empty() && !name.is_empty() { text.append_key_only(name) } else { text.append_pair(name, value) };
+            if value.is_empty() && !name.is_empty() {
+                text.append_key_only(name)
+            } else {
+                text.append_pair(name, value)
+            };
         }
         text.finish()
     }

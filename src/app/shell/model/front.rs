@@ -4,7 +4,9 @@
 //! `Page::view_state` is the view state, and `Page::lesson_player` the lesson player.
 
 use super::page::Page;
-use crate::app::common::model::route::{BEAT, COMPARE, NODE, PANEL, Parameters, Route, SIDE_NAMES, Subject, TASKS, UNTIL, WHY};
+use crate::app::common::model::route::{
+    BEAT, COMPARE, NODE, PANEL, Parameters, Route, SIDE_NAMES, Subject, TASKS, UNTIL, WHY,
+};
 use crate::app::panels::protocol_view::model::url::{restore_view, selection_parameter, view_parameters};
 use crate::app::panels::share::model::targets::{Shareable, Sharing};
 use crate::lesson::Course;

@@ -225,7 +225,8 @@ fn every_decision_has_a_callout_with_true_values_and_the_right_reason() {
     {
         audit_run(run, &mut report);
     }
-    let sentences = CLAIMS.iter().map(|(template, _)| template.text).filter(|text| RARE.iter().all(|(rare, _reason)| rare != text));
+    let sentences =
+        CLAIMS.iter().map(|(template, _)| template.text).filter(|text| RARE.iter().all(|(rare, _reason)| rare != text));
     report.finish(sentences.chain(departures::EXPECTED).chain([SEVERAL]).map(str::to_owned));
 }
 

@@ -226,7 +226,8 @@ pub static ALL: &[(&str, Claim)] = &[
     }),
     ("I already have these entry, and only a conflict would delete later ones.", |event, _| {
         event.got(|request| {
-            let last_sent_index = request.field(&["prevLogIndex"]).map(|index| index + u64::from(request.summary.entries));
+            let last_sent_index =
+                request.field(&["prevLogIndex"]).map(|index| index + u64::from(request.summary.entries));
             request.summary.entries > 0 && last_sent_index.is_some_and(|index| index < event.was().end_offset)
         })
     }),

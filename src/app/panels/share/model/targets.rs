@@ -4,7 +4,9 @@
 use super::endings::{AnswerPreview, EndingOption, ending_options};
 use super::links::without_passed_question;
 use crate::app::common::model::fields::Fields;
-use crate::app::common::model::route::{BEAT, COMPARE, LessonLink, NODE, PANEL, Parameters, Route, Subject, UNTIL, WHY};
+use crate::app::common::model::route::{
+    BEAT, COMPARE, LessonLink, NODE, PANEL, Parameters, Route, Subject, UNTIL, WHY,
+};
 use crate::app::stage::election::model::{election_fragment, is_by_hand};
 use crate::app::stage::run::model::comparison::{ComparedRun, ComparisonTarget};
 use crate::app::stage::run::model::context::RunContext;

@@ -3,22 +3,22 @@
 use super::tab::{BrowserTab, Random};
 use crate::app::common::view::options::RunOption;
 use crate::app::panels::protocol_view::model::contents::Widths;
-use crate::app::shell::model::slide::Slide;
-use crate::sim::Command;
-use crate::app::stage::run::model::protocol_view::Pane;
 use crate::app::panels::why::model::WhyMsg;
 use crate::app::shell::model::message::PageMsg;
+use crate::app::shell::model::slide::Slide;
 use crate::app::stage::cluster::model::actions::{ClusterAction, Selected};
 use crate::app::stage::playback::model::player::PlaybackMsg;
 use crate::app::stage::run::model::branch_message::BranchMsg;
 use crate::app::stage::run::model::comparison::ComparisonTarget;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::lesson_player::LessonMsg;
+use crate::app::stage::run::model::protocol_view::Pane;
 use crate::app::stage::run::model::toolbar::{NodeTool, ToolbarMsg};
 use crate::app::stage::run::model::view_state::{Overlay, ViewMsg};
 use crate::raft::{Family, ReplicaId};
 use crate::seeds::seeds;
 use crate::session::AuthorNote;
+use crate::sim::Command;
 
 const DELIVER_ALL: Effect = Effect::Toolbar(ToolbarMsg::DeliverAll);
 const STEP: Effect = Effect::Playback(PlaybackMsg::Step { is_event: false });

@@ -87,7 +87,8 @@ pub(super) fn late_message(speaker: Speaker<'_>) -> Option<Statement> {
     if check.name == RuleName::Consistency {
         return Some((label!("callout-keep-log"), label!("callout-has-entries").into()));
     }
-    let message_id = if check.name == RuleName::CurrentElection { "callout-old-election" } else { "callout-old-response" };
+    let message_id =
+        if check.name == RuleName::CurrentElection { "callout-old-election" } else { "callout-old-response" };
     let their_term = speaker.term_text(check.number(&["term", "epoch"])?);
     let reason = label!(message_id, theirs = their_term, own = speaker.current_term_text()?);
     Some((label!("callout-ignore-response", node = speaker.peer_name()?), reason.into()))

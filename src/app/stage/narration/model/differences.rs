@@ -6,7 +6,7 @@ use crate::app::stage::narration::view::deviations::{describe_deviation, describ
 use crate::app::stage::narration::view::results::{ResultTable, repeated_result, result_table};
 use crate::app::stage::run::model::comparison::{ComparedRun, ComparisonTarget};
 use crate::app::stage::run::model::context::RunContext;
-use crate::app::stage::run::model::option_change::{Outcome, OptionChange};
+use crate::app::stage::run::model::option_change::{OptionChange, Outcome};
 use crate::app::stage::steps::view::move_names::series_name;
 use crate::moves::{Cell, Peculiarity, Row, compare, series_at};
 use crate::report::narration::headline::{headline, headlines_on_one_subject};
@@ -34,7 +34,8 @@ pub fn side_headlines(run: RunContext<'_>) -> Option<[String; 2]> {
     let runs = [session, compared_run.session()];
     // Which node wins an election is a matter of chance.
     let differs = |row: &Row| row.differs() && !matches!(row.cells, [Cell::Won { .. }, Cell::Won { .. }]);
-    let statements = if compare(runs).iter().any(differs) { runs.map(headline) } else { headlines_on_one_subject(runs) };
+    let statements =
+        if compare(runs).iter().any(differs) { runs.map(headline) } else { headlines_on_one_subject(runs) };
     Some([0, 1].map(|side| wording::plain(runs[side], &statements[side].text)))
 }
 

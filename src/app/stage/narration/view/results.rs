@@ -97,7 +97,9 @@ fn leader_clause([original, repeated]: [Cell; 2], previous_leader: Option<Replic
         (Cell::Won { node: other, .. }, Cell::Won { node, .. }) if node != other => {
             tr!("repeat-elected-instead", node = name(node), other = name(other))
         }
-        (Cell::Won { .. }, Cell::Won { node, trigger: Trigger::Timer }) => tr!("repeat-elected-by-timer", node = name(node)),
+        (Cell::Won { .. }, Cell::Won { node, trigger: Trigger::Timer }) => {
+            tr!("repeat-elected-by-timer", node = name(node))
+        }
         (_, Cell::Won { node, .. }) => tr!("repeat-elected", node = name(node)),
         (_, Cell::Vacated(node)) => tr!("repeat-steps-down", node = name(node)),
         (Cell::Won { node: other, .. }, _) => match previous_leader {
@@ -117,13 +119,17 @@ pub fn repeated_result(repeated: &Session, row: Row, leader: Option<ReplicaId>) 
         Subject::Leader(_) => return leader_clause(row.cells, leader),
         Subject::Violation => {
             return match cell {
-                Cell::Violated(property) => tr!("repeat-violation", property = wording::phrases(repeated).property(property).0),
+                Cell::Violated(property) => {
+                    tr!("repeat-violation", property = wording::phrases(repeated).property(property).0)
+                }
                 _ => tr!("repeat-no-violation"),
             };
         }
         Subject::Write { key, value } => language().write(key, value).into(),
         Subject::Read(_) => tr!("repeat-the-read"),
-        Subject::Membership { change, nodes } => tr!("repeat-the-change", change = change_name(repeated, change, nodes)),
+        Subject::Membership { change, nodes } => {
+            tr!("repeat-the-change", change = change_name(repeated, change, nodes))
+        }
     };
     match cell {
         Cell::Committed { count } => tr!("repeat-committed", request = request, count = count),

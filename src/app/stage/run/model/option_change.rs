@@ -15,7 +15,10 @@ const EVENTS_MAX: u64 = 200_000;
 #[derive(Clone, Copy, Debug)]
 pub enum Outcome {
     /// The first result that differs. `leader` still leads in the new run, and has won the election before that row.
-    Differs { row: Row, leader: Option<ReplicaId> },
+    Differs {
+        row: Row,
+        leader: Option<ReplicaId>,
+    },
     /// The first move that fails. If no result differs, it can also be one that is made in another way.
     Deviates(Deviation),
     /// The results are the same, but only one run has rounds of pre-votes.

@@ -30,7 +30,8 @@ impl Sandbox {
     /// The rows of the table, with a star before each that differs.
     pub(super) fn table(&self) -> Vec<String> {
         let rows = self.visit.page.source().differences().table.into_iter().flat_map(|table| table.rows);
-        rows.map(|row| format!("{}{}: {}", if row.differs { "* " } else { "" }, row.subject, row.cells.join(" | "))).collect()
+        rows.map(|row| format!("{}{}: {}", if row.differs { "* " } else { "" }, row.subject, row.cells.join(" | ")))
+            .collect()
     }
 
     fn rows(&self) -> Vec<Row> {
@@ -78,7 +79,8 @@ fn winners(session: &Session) -> Vec<ReplicaId> {
 
 /// Checks a cell against its own cluster. What it calls lost must not be committed later either.
 fn check_cell(session: &Session, subject: Subject, cell: Cell, case: &str) {
-    let has_command = |is_wanted: &dyn Fn(Command) -> bool| session.past_actions().iter().any(|it| is_wanted(it.command));
+    let has_command =
+        |is_wanted: &dyn Fn(Command) -> bool| session.past_actions().iter().any(|it| is_wanted(it.command));
     let is_true = match (subject, cell) {
         (Subject::Leader(number), Cell::Won { node, trigger }) => {
             winners(session).get(number) == Some(&node)
@@ -161,7 +163,8 @@ fn a_comparison_does_not_depend_on_when_it_was_opened() {
             for &(subject, cell) in &settled_cells {
                 assert!(rows.iter().any(|row| (row.subject, row.cells[1]) == (subject, cell)), "seed {seed}: {rows:?}");
             }
-            let is_settled = |row: &&Row| matches!(row.cells[1], Cell::Won { .. } | Cell::Committed { .. } | Cell::Lost);
+            let is_settled =
+                |row: &&Row| matches!(row.cells[1], Cell::Won { .. } | Cell::Committed { .. } | Cell::Lost);
             settled_cells = rows.iter().filter(is_settled).map(|row| (row.subject, row.cells[1])).collect();
         }
         let rows = sandbox.rows();
@@ -232,7 +235,8 @@ fn runs_with_the_same_results_have_headlines_about_the_same_one() {
         sandbox.click(&format!("Deliver all, Write, {}, Deliver all", leaders(sandbox.session())[1]));
         sandbox.compare(ComparisonTarget::Protocol);
         let [first, second] = sandbox.visit.page.source().side_headlines().unwrap();
-        let has_same_writes = sandbox.rows().iter().all(|row| !row.differs() || matches!(row.subject, Subject::Leader(_)));
+        let has_same_writes =
+            sandbox.rows().iter().all(|row| !row.differs() || matches!(row.subject, Subject::Leader(_)));
         assert!(!has_same_writes || first == second, "seed {seed}: {first} {second} {:?}", sandbox.table());
     }
 }
@@ -287,15 +291,7 @@ fn after_a_plain_failover_kraft_elects_a_leader_and_commits_the_next_write() {
         assert!(sandbox.differences().starts_with("In KRaft, the voters refuse node 2’s pre-vote"));
         let next_leader = format!("* Next leader: node 2, forced | node {winner}, by its timer");
         assert_eq!(sandbox.table(), ["First leader: node 1 | node 1", "x = 1: committed | committed", &next_leader]);
-        assert!(
-            sandbox
-                .compared()
-                .actions()
-                .iter()
-                .filter(|action| is_forced_timeout(action.command))
-                .count()
-                == 2
-        );
+        assert!(sandbox.compared().actions().iter().filter(|action| is_forced_timeout(action.command)).count() == 2);
 
         let failover = (sandbox.session().position(), sandbox.compared().digests());
         sandbox.click("Write, Deliver all");

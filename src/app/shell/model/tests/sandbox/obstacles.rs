@@ -74,7 +74,10 @@ fn a_read_whose_index_is_dropped_waits_for_good() {
     let DeliveryKey { from, to, number, is_copy, .. } = sandbox.flight_of("ReadIndex");
     sandbox.perform(Command::Drop { from, to, number, is_copy });
     for _ in 0..2 {
-        assert_eq!(sandbox.statement(), "The read waits. The ReadIndex message was lost, and nobody will send it again.");
+        assert_eq!(
+            sandbox.statement(),
+            "The read waits. The ReadIndex message was lost, and nobody will send it again."
+        );
         assert_eq!(sandbox.advice(), "This read will not be answered, so make another.");
         sandbox.assert_answer(&["1 ReadIndex response from node 1 to node 3 is dropped."]);
         let end_us = sandbox.session().playhead_us() + 9_000_000;
@@ -197,7 +200,13 @@ fn a_retry_in_kraft_explains_both_commits() {
         sandbox.watch();
     }
     let (key, _) = sandbox.sim().flights().find(|(key, _)| key.to.0 >= sandbox.sim().replicas()).unwrap();
-    sandbox.perform(Command::Delay { from: key.from, to: key.to, number: key.number, is_copy: false, by_us: 9_000_000 });
+    sandbox.perform(Command::Delay {
+        from: key.from,
+        to: key.to,
+        number: key.number,
+        is_copy: false,
+        by_us: 9_000_000,
+    });
     sandbox.play_until("applied twice");
     sandbox.assert_answer(&["Why was x = 1 committed twice?", "client session"]);
 }

@@ -8,8 +8,7 @@ use crate::report::wording::{language, switch_language};
 use crate::sim::Command;
 
 const REJOIN: &str = "Partition, 4, Split, Force timeout, 4, Force timeout, 4, Heal, Force timeout, 4, Deliver all";
-const REJOIN_DIFFERENCE: &str =
-    "With PreVote, node 1 remains the leader, and node 4 is not elected.";
+const REJOIN_DIFFERENCE: &str = "With PreVote, node 1 remains the leader, and node 4 is not elected.";
 
 impl Sandbox {
     pub(super) fn toggle(&mut self, option: RunOption) {

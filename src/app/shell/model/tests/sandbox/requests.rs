@@ -98,7 +98,10 @@ fn a_leader_that_hands_over_says_so_until_it_gives_up() {
     sandbox.use_card(Selected::Node(ReplicaId(1)), "Transfer leadership");
     assert_eq!(sandbox.text(), "Node 1 is transferring its leadership to node 2. Meanwhile, it refuses writes.");
     sandbox.click("Drop all");
-    assert_eq!(sandbox.text(), "Node 1 is transferring its leadership to node 2. The TimeoutNow message was lost, and nobody will send it again.");
+    assert_eq!(
+        sandbox.text(),
+        "Node 1 is transferring its leadership to node 2. The TimeoutNow message was lost, and nobody will send it again."
+    );
     sandbox.assert_answer(&["Why has node 2 not taken over yet?", "Without this, node 2 takes over", "TimeoutNow"]);
     sandbox.step_until("gave up the leadership transfer");
     assert_eq!(sandbox.headline(), "Node 1 gave up the leadership transfer.");

@@ -4,9 +4,9 @@
 use super::RunControl;
 use crate::app::common::model::route::{COMPARE, COMPARED_PROTOCOL, PANEL, PANEL_NAMES, Parameters, SIDE_NAMES};
 use crate::app::stage::run::model::compared_link::open_branch;
-use crate::app::stage::run::model::option_change::open_original;
 use crate::app::stage::run::model::comparison::{ComparedRun, ComparisonTarget, branch_name};
 use crate::app::stage::run::model::context::RunContext;
+use crate::app::stage::run::model::option_change::open_original;
 use crate::app::stage::run::model::view_state::Overlay;
 use crate::text::{Failure, Notice};
 use std::rc::Rc;

@@ -88,16 +88,12 @@ test("joint consensus replaces all voters, and the old leader steps down", async
   for (const [id, role] of [[1, "leader"], [4, "spare"], [5, "spare"], [6, "spare"]]) await page.getByLabel(`Node ${id}: state`).selectOption(role);
   await click(page, "Start from here");
   await menu(page, "Membership");
-  await click(page, "Commit an entry");
-  await until(page, "the commit", () => button(page, "Commit an entry").isHidden());
   for (const box of await page.locator(".membership input").all()) await box.click();
   await click(page, "Start joint change");
   await button(page, "Play").click();
   await shows(page, /of 3 old voters/);
   await until(page, "a new leader", async () => /Node [456] is the (new )?leader/.test(await headline(page)), 120);
   await menu(page, "Membership");
-  await click(page, "Commit an entry");
-  await until(page, "the commit", () => button(page, "Commit an entry").isHidden());
   await click(page, "Make learner: Node 1");
   await menu(page, "Membership");
   await shows(page, "Node 1 · learner");

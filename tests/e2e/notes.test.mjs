@@ -48,7 +48,7 @@ test("on a phone, a shared comparison shows its note, both headlines and the dif
   const recipient = await visit(t, await share(page, NOTE), { ...DEVICES.phone, real: true });
   const texts = recipient.locator(".side-headline, .difference");
   await texts.nth(2).waitFor();
-  assert.match((await texts.allTextContents()).join(" "), /^In KRaft, the voters wait .* Raft: Node 2 is the new leader\. KRaft: Node \d is the new leader\.$/);
+  assert.match((await texts.allTextContents()).join(" "), /^In KRaft, the voters refuse .* Raft: Node 2 is the new leader\. KRaft: Node \d is the new leader\.$/);
   for (const text of await texts.all()) await centreOf(text);
   const box = (selector) => recipient.locator(selector).boundingBox();
   const [caption, difference, buttons] = [await box(".sender-note"), await box(".difference"), await box(".narration > .do")];

@@ -11,7 +11,7 @@ import { setUp } from "./visitor.mjs";
 const visit = setUp();
 const STATIC = { real: true, before: () => {} };
 const read = (path) => readFileSync(`${site}/${path}`, "utf8");
-const text = (name) => JSON.parse(read(`lessons/${name}.json`));
+const text = (name) => JSON.parse(readFileSync(new URL(`../../lessons/${name}.json`, import.meta.url), "utf8"));
 const recorded = (language) => JSON.parse(readFileSync(new URL(`${language}.json`, FOLDER), "utf8"));
 const letters = (html) => html.replace(/<\/?[a-z][^>]*>|&\w+;|[^\p{L}\d]/gu, "");
 

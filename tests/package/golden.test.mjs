@@ -28,15 +28,15 @@ const NEW_RUN = "default scenario.behaviour was 1, is 3";
 /** Other results that a later release changed on purpose. */
 const KNOWN_DIFFERENCES = {
   "package-1.0.jsonl": [
-    // The key is now "entries and responses".
-    "classic costs.0.sent.entries and answers was 20, is undefined",
-    "classic costs.1.sent.entries and answers was 10, is undefined",
     // Since 1.1, more kinds of etcd lines are read, and nodes have their member names.
     "judgeTrace of etcd.events was 91, is 292",
     'judgeTrace of etcd.nodes.0 was "42787eb1e6f85a58", is "n1"',
     'judgeTrace of etcd.nodes.1 was "8865e469469dc81c", is "n2"',
     'judgeTrace of etcd.nodes.2 was "a670c42b2a40cb56", is "n3"',
     "judgeTrace of etcd.others was 598, is 397",
+    // The key is now "entries and responses".
+    "classic costs.0.sent.entries and answers was 20, is undefined",
+    "classic costs.1.sent.entries and answers was 10, is undefined",
   ],
   "package-1.1.jsonl": HEALTH_CHECKS,
   "package-1.2.jsonl": HEALTH_CHECKS,

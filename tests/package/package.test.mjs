@@ -319,6 +319,26 @@ test("settle returns while KRaft's followers keep fetching from a leader that ha
   assert.equal(run.run({ condition: { role: { role: "leader" } } }).reason, "condition");
 });
 
+test("settle throws if an exchange is endless, and leaves the run as it was", async () => {
+  const { Simulation } = await importFile(pkg, "node.js");
+  // Under behaviour 1, a leader never goes back before matchIndex, so a follower that has lost its disk rejects every retry.
+  const run = new Simulation({ format: 1, behaviour: 1, protocol: { classic: {} }, replicas: 3 });
+  const write = (value) => run.apply({ append: { replica: 1, key: 0, value, count: 1 } });
+  run.elect(1);
+  write("1");
+  run.settle();
+  run.apply({ crash: { replica: 2 } });
+  write("2");
+  run.settle();
+  run.apply({ restart: { replica: 2, is_wiped: true } });
+  write("3");
+  const link = run.link();
+  assert.throws(() => run.settle(), { code: "too_much" });
+  assert.equal(run.link(), link);
+  for (let wave = 0; wave < 5_000; wave += 1) assert.ok(run.deliverAll() > 0);
+  assert.deepEqual(run.entries(2), []);
+});
+
 test("the scenarios and client numbers of the preview release are accepted", async () => {
   const { Simulation } = await importFile(pkg, "node.js");
   const play = (client) => {

@@ -314,7 +314,7 @@ fn the_voters_also_wait_if_the_user_steps_through_the_forced_election() {
         sandbox.click("Step");
     }
     assert!(sandbox.compared().leader().is_some());
-    assert!(sandbox.differences().ends_with("so the election waits for their timers."));
+    assert!(sandbox.differences().ends_with("wait for their own timers."));
 }
 
 #[test]

@@ -152,14 +152,16 @@ pub(super) fn in_progress(moment: &Moment<'_>) -> Option<Statement> {
 
 /// A campaign that has begun since the user's last move, although it does not disturb the leader.
 pub(super) fn beside_leader(moment: &Moment<'_>) -> Option<Statement> {
-    if moment.has_steady_writes() || moment.sim.leader().is_none() || matches!(moment.state, Headline::Leaders(_)) {
+    if moment.has_steady_writes() || !matches!(moment.state, Headline::Leads { .. }) {
         return None;
     }
     let role_changes = moment.recent_marks().filter(|mark| matches!(mark.kind, MarkKind::Became { .. }));
     describe(moment, role_changes.map(|mark| mark.replica).filter(|&id| seeks_votes(moment.sim, id)).collect())
 }
 
-/// The same, if the user's last move has started it.
+/// The campaign that the user's last move has started beside one leader, even if that leader has open writes.
 pub(super) fn forced_beside_leader(moment: &Moment<'_>) -> Option<Statement> {
-    if seeks_votes(moment.sim, moment.forced_candidate()?) { beside_leader(moment) } else { None }
+    let has_one_leader = moment.sim.leader().is_some() && !matches!(moment.state, Headline::Leaders(_));
+    let candidate = moment.forced_candidate().filter(|&id| seeks_votes(moment.sim, id))?;
+    if has_one_leader && !moment.has_steady_writes() { describe(moment, ReplicaSet::only(candidate)) } else { None }
 }

@@ -100,18 +100,18 @@ pub(super) fn uncommitted_write(
     let (text, reason) = if is_on_majority {
         let is_unheard = sim.settings().protocol.changes().is_empty()
             && !voters.is_majority(acknowledged(sim, leader, offset).union(ReplicaSet::only(leader)));
-        (tr!(for phrases, "headline-replicated", write = write), is_unheard.then(|| tr!("because-unheard")))
+        let reason = block_reason(session, open, obstacles).or_else(|| is_unheard.then(|| tr!("because-unheard")));
+        (tr!(for phrases, "headline-replicated", write = write), reason)
     } else if let Some((text, reason)) = rival_write(session, offset, entry) {
         (text, Some(reason))
     } else {
-        let reason = match joint_shortfall(voters, copies) {
+        // The number of copies is the plainest sign of a missing majority.
+        let other_block = block_reason(session, open, obstacles).filter(|_| obstacles.block != Some(Block::NoMajority));
+        let reason = other_block.unwrap_or_else(|| match joint_shortfall(voters, copies) {
             Some(shortfall) => tr!("because-joint-copies", shortfall = shortfall),
             None => tr!("because-too-few-copies", need = voters.majority()),
-        };
+        });
         (describe_copies(session, intact_voters, write, copies.len()), (!copies.is_empty()).then_some(reason))
     };
-    // Too few copies are the plainest sign of a missing majority.
-    let is_told_by_copies = obstacles.block == Some(Block::NoMajority) && !is_on_majority;
-    let reason = if is_told_by_copies { reason } else { block_reason(session, open, obstacles).or(reason) };
     statement(text).because(reason).with_lesson("write-done")
 }

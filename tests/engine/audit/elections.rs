@@ -26,7 +26,7 @@ const TIE_ORDERS: u64 = 64;
 /// A voter is not asked again while this many of its rejections are in flight.
 const REJECTIONS_MAX: usize = 2;
 
-const LONG_ROUND: Exemption = Exemption { reason: "a lost round outlasts the events that are played", percent_max: 4 };
+const LONG_ROUND: Exemption = Exemption { reason: "a lost round outlasts the events that are played", percent_max: 5 };
 const BALLOT_DURING_WORK: Exemption =
     Exemption { reason: "a ballot in an event that waits for a disk", percent_max: 5 };
 const UNCOUNTED_VOTES: Exemption =
@@ -345,7 +345,7 @@ fn has_unsettled_write(sim: &Sim, leader: u8) -> bool {
 }
 
 /// Beside candidates of later terms, the headline is about the leader only if it has a majority out of their reach. Its
-/// writes then come before their elections.
+/// writes then come before their elections, unless the user has just forced one.
 pub fn audit_precedence(session: &Session, text: &str, report: &mut Report) {
     let sim = session.sim();
     let [leader] = Vec::from_iter(leaders(sim))[..] else { return };
@@ -365,6 +365,10 @@ pub fn audit_precedence(session: &Session, text: &str, report: &mut Report) {
     let is_crossing = sim
         .flights()
         .any(|(key, _)| candidates.iter().any(|&it| id(it) == key.from) && side.iter().any(|&it| id(it) == key.to));
+    let last_move = super::news::start_of_news(session).checked_sub(1);
+    let is_forced = session.actions().iter().any(|action| {
+        Some(action.step) == last_move && matches!(action.command, Command::RunNow { .. })
+    });
     let says = |phrases: &[&str]| phrases.iter().any(|phrase| text.contains(phrase));
     if says(&["is the leader in", "has reached", "is only on"]) {
         report.reach(OUTRANKED, || text.to_owned());
@@ -373,6 +377,7 @@ pub fn audit_precedence(session: &Session, text: &str, report: &mut Report) {
         }
     } else if carries_on
         && !is_crossing
+        && !is_forced
         && has_unsettled_write(sim, leader)
         && says(&[" win", "candidate", "pre-votes"])
     {

@@ -24,7 +24,7 @@ struct Claim<'a> {
 }
 
 /// The position after the user's last move, or 0.
-fn start_of_news(session: &Session) -> u64 {
+pub fn start_of_news(session: &Session) -> u64 {
     let mut past_actions = session.actions().iter().rev().filter(|action| action.step < session.position());
     let last_move = past_actions.find(|action| match action.command {
         Command::RunNow { event: EventName::Timer { timer, .. } } => {

@@ -359,16 +359,16 @@ pub fn refusals(seed: u64) -> Run {
     lecture.session.run()
 }
 
-/// A KRaft leader loses its followers while they keep fetching, or crashes just before a forced timeout.
+/// A KRaft leader is cut off until it resigns, or crashes just before a forced timeout.
 pub fn abandoned_kraft_leader(seed: u64) -> Run {
     let mut lecture = Lecture::new(Run::of(Family::KRaft).at_start(seed), Pace::Button);
     lecture.time_out(1).deliver_all();
     if seed % 2 == 0 {
         lecture.crash(1).time_out(2).deliver_all();
     } else {
-        // The others elect a successor first, so no stall hides the resignation.
-        lecture.partition(&[1]).session.run_ms(1_500);
-        lecture.heal().partition(&[1]).session.run_ms(8_000);
+        // The others elect a successor first, and a write follows, so that no election hides the resignation.
+        lecture.partition(&[1]).play_until(|sim| newest_leader(sim) != Some(1));
+        lecture.write(1).session.run_ms(4_000);
     }
     lecture.session.run()
 }

@@ -367,8 +367,7 @@ pub fn abandoned_kraft_leader(seed: u64) -> Run {
         lecture.crash(1).time_out(2).deliver_all();
     } else {
         // The others elect a successor first, and a write follows, so that no election hides the resignation.
-        lecture.partition(&[1]).play_until(|sim| newest_leader(sim) != Some(1));
-        lecture.write(1).session.run_ms(4_000);
+        lecture.partition(&[1]).elect(2).write(1).session.run_ms(4_000);
     }
     lecture.session.run()
 }

@@ -143,7 +143,7 @@ fn a_short_link_that_demands_much_work_is_rejected_or_opens_within_the_limits() 
     // Plans that all come due at once, and cannot be carried out.
     let mut run = Run::default();
     let command = Command::Resume { replica: ReplicaId(0) };
-    run.plans = vec![Plan { at_us: 0, command: command }; 100_000];
+    run.plans = vec![Plan { at_us: 0, command }; 100_000];
     let link = run.to_link();
     assert!(link.len() < 1_000, "{} characters", link.len());
     ALLOCATOR.reset_peak_usage();

@@ -7,7 +7,7 @@
 use super::shapes::{Asking, Client, Ends, Entry, Heard, Message, Node, NodeDisk, Peer, State, Work};
 use super::{LIST_MAX, Simulation, StateValue, Whole, act_error, error, from_js, replica_id, to_js};
 use crate::moves::round::Waves;
-use crate::raft::{Fault, Log, PeerView, Probe, Replica, ReplicaId};
+use crate::raft::{Log, PeerView, Probe, Replica, ReplicaId};
 use crate::report::{fields, wording};
 use crate::scenario::{Code, v1, v1::Big};
 use crate::session::{ActError, Session};

@@ -1,4 +1,4 @@
-//! The page's access to [`crate::text`]. These functions describe a run's nodes, events and actions in the selected
+//! The page's access to `crate::text`. These functions describe a run's nodes, events and actions in the selected
 //! language, with the terms of the run's protocol (term or epoch) and the names that the user gave its nodes.
 
 use super::answers::{Answerer, Candidacy};

@@ -121,7 +121,7 @@ impl Faults {
                 {
                     Vec::new()
                 }
-                command => vec![command.into()],
+                command => vec![command],
             },
             _ => Vec::new(),
         }

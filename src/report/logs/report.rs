@@ -53,7 +53,7 @@ pub struct ElectionRow {
     pub at: Citation,
     /// The line that shows its cause.
     pub cause_at: Option<Citation>,
-    /// The row as text, in the order of [`columns`].
+    /// The row as text, in the order of `columns`.
     #[serde(skip)]
     pub cells: [String; 5],
 }

@@ -149,7 +149,7 @@ impl Scene {
             commands.filter(|command| !matches!(command, Command::RunNow { .. })).collect::<Vec<_>>()
         };
         let fault = |report: &mut Report, kind: &str| {
-            report.fault(session, format!("{kind}: {text}"), || format!("{:?} after {:?}", self.asked, moves()))
+            report.fault(session, format!("{kind}: {text}"), || format!("{:?} after {:?}", self.asked, moves()));
         };
         if DONE_WORDS.iter().any(|words| text.contains(words)) && !self.is_done() {
             fault(report, "called done");

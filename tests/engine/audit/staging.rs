@@ -363,7 +363,7 @@ pub fn refusals(seed: u64) -> Run {
 pub fn abandoned_kraft_leader(seed: u64) -> Run {
     let mut lecture = Lecture::new(Run::of(Family::KRaft).at_start(seed), Pace::Button);
     lecture.time_out(1).deliver_all();
-    if seed % 2 == 0 {
+    if seed.is_multiple_of(2) {
         lecture.crash(1).time_out(2).deliver_all();
     } else {
         // The others elect a successor first, and a write follows, so that no election hides the resignation.

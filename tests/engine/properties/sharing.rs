@@ -37,7 +37,7 @@ fn use_randomly(session: &mut Session, random: &mut Random) -> bool {
     let command = random.pick(&[any, any, crash, Command::Restart { replica: id(1), is_wiped: false }]);
     match random.below(24) {
         0..=3 => return session.act(command).is_ok(),
-        4..=8 => return session.schedule(Plan { at_us, command: command }).is_ok(),
+        4..=8 => return session.schedule(Plan { at_us, command }).is_ok(),
         9 => return session.act_all(&[command, random.command(session.sim())]).is_ok(),
         10 => return session.undo(),
         11 => return session.redo(),

@@ -66,7 +66,7 @@ impl Builder<'_> {
             Request::Membership { .. } => self.add_request(&[FactorKind::MembershipChange], step),
             Request::Transfer { .. } => self.add_request(&[FactorKind::Transfer], step),
             Request::Read(_) | Request::Write(_) => {
-                _ = self.add_link(step, Some(request.node), Event::Other, ESSENTIAL)
+                _ = self.add_link(step, Some(request.node), Event::Other, ESSENTIAL);
             }
         }
     }

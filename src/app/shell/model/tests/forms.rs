@@ -80,7 +80,7 @@ fn forms() -> Vec<Case> {
         ),
         (
             vec![show(Overlay::Share)],
-            |text| Effect::SetNote(AuthorNote { text: text, hiding_choice: None }).into(),
+            |text| Effect::SetNote(AuthorNote { text, hiding_choice: None }).into(),
             |app| app.page().sharing().unwrap().note.text,
         ),
         (

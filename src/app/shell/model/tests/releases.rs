@@ -280,5 +280,9 @@ fn a_comparison_with_a_note_keeps_both_in_its_link() {
     recipient.play(PageMsg::Tick(0.0));
     let source = recipient.page().source();
     assert_eq!(source.caption().unwrap().text, "KRaft waits for a timer.");
-    assert!(source.differences().sentence.unwrap().ends_with("wait for their own timers."), "{:?}", source.differences());
+    assert!(
+        source.differences().sentence.unwrap().ends_with("wait for their own timers."),
+        "{:?}",
+        source.differences()
+    );
 }

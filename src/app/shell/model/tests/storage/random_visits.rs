@@ -109,7 +109,7 @@ fn no_run_leaks_into_another_or_vanishes_unasked() {
             match press {
                 "move" => crash_or_restart(&mut tab, ReplicaId(random.pick(&[0, 1]))),
                 "note" => {
-                    tab.send(Effect::SetNote(AuthorNote { text: note_of(session(&tab).base()), hiding_choice: None }))
+                    tab.send(Effect::SetNote(AuthorNote { text: note_of(session(&tab).base()), hiding_choice: None }));
                 }
                 "rewind" => tab.send(Effect::Playback(PlaybackMsg::GoToStep(0))),
                 "new" => tab.send(Effect::Begin(Box::new(other_run))),

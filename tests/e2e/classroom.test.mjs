@@ -3,7 +3,7 @@
 import { test } from "node:test";
 import assert from "node:assert/strict";
 import { axeViolations } from "./axe.mjs";
-import { ask, button, go, headline, menu, pass, ready, until } from "./browser.mjs";
+import { ask, button, deliverAll, go, headline, menu, pass, ready, until } from "./browser.mjs";
 import { download, dropFile, logs, setUp } from "./visitor.mjs";
 
 const visit = setUp();
@@ -93,6 +93,9 @@ test("joint consensus replaces all voters, and the old leader steps down", async
   await button(page, "Play").click();
   await shows(page, /of 3 old voters/);
   await until(page, "a new leader", async () => /Node [456] is the (new )?leader/.test(await headline(page)), 120);
+  // The new leader accepts another change once its no-op has committed the new configuration.
+  await button(page, "Pause").click();
+  await deliverAll(page);
   await menu(page, "Membership");
   await click(page, "Make learner: Node 1");
   await menu(page, "Membership");

@@ -2,8 +2,8 @@
 //!
 //! A student solves a challenge in its lesson, which has to know for whom the solution counts. So the assignment's page
 //! stores a *claim* that names the *owner*: the assignment's numeric code and the student's id. A lesson uses only
-//! the claim of its own tab. Somebody else may have made the browser's last claim, so a new tab asks before it adopts
-//! that one.
+//! the claim that was made in the same tab. The browser's last claim may belong to another student, so a new tab asks
+//! before it uses that claim.
 
 use super::assignment::{Assignment, challenge_key};
 use super::student_id::StudentId;

@@ -1,4 +1,4 @@
-//! *Undo* takes back what the user can see.
+//! *Undo* reverts only a change that is visible at the current position.
 
 use super::*;
 use crate::app::stage::saved_runs::model::current::RunsMsg;

@@ -6,9 +6,9 @@ welcome-title = See how Raft works
 welcome-about = Raft lets several servers agree on the same data, even when some fail.
 welcome-story = Invent Raft yourself
 welcome-story-about = Start with one server, break it, and fix it. Allow 25 minutes. No background needed.
-welcome-choice = Watch Raft at work, or invent it yourself in 25 minutes.
 welcome-election = Step through an election
 welcome-sandbox = Open the sandbox
+welcome-kafka = From Raft to Kafka’s KRaft
 welcome-replicating = A client asks the servers to store a value.
 welcome-saved = A majority of servers have saved the value.
 welcome-crash = Select the leader to crash it.
@@ -25,7 +25,7 @@ welcome-play = Play
 election-no-leader = These five servers, called nodes, need a leader.
 election-start = When a node times out, it starts an election.
 election-select-node = Select a node to make it time out.
-election-one-contender = { $nodes } can win this election. It needs { $need } votes.
+election-one-contender = { $nodes } has { $votes } of the { $need } votes it needs.
 election-contenders = { $nodes } can still win. Each needs { $need } votes.
 election-contenders-and-losers = { $nodes } can still win, but { $losers } cannot.
 election-first-term = Time is divided into terms. Each begins with an election.
@@ -43,13 +43,12 @@ election-majority = A candidate needs votes from a majority of the nodes.
 election-old-term = Messages from earlier terms no longer count.
 election-leader = { $node } is the leader of term { $term }.
 election-won = It has a majority, so no other node can win this term.
-election-tour = See what a leader does.
+election-tour = See what a leader does
 election-split = Split vote: no candidate can win term { $term }.
 election-new-term = A candidate that times out tries again in a new term.
 election-select-candidate = Select a candidate to make it time out.
 election-deliver = Deliver the next message
 election-restart = Start again
-election-sandbox = Open in sandbox
 
 ## The card and the rules
 

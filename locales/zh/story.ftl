@@ -6,9 +6,9 @@ welcome-title = 看懂 Raft
 welcome-about = 即使部分服务器出故障，Raft 也能让多台服务器就数据达成一致。
 welcome-story = 亲手发明 Raft
 welcome-story-about = 从一台服务器开始，先弄坏，再修好。约 25 分钟，无需任何基础。
-welcome-choice = 可以直接看演示，也可以花 25 分钟自己设计一遍。
 welcome-election = 一步步完成一次选举
 welcome-sandbox = 打开沙盒
+welcome-kafka = 从 Raft 到 Kafka 的 KRaft
 welcome-replicating = 客户端请求服务器保存一个值。
 welcome-saved = 过半的服务器已经保存了这个值。
 welcome-crash = 点击领导者，让它崩溃。
@@ -25,7 +25,7 @@ welcome-play = 播放
 election-no-leader = 这五台服务器称为节点，它们需要一个领导者。
 election-start = 节点一旦超时，就会发起选举。
 election-select-node = 点击一个节点，让它超时。
-election-one-contender = { $nodes } 只要拿到 { $need } 票，就能赢得这次选举。
+election-one-contender = { $nodes } 需要 { $need } 票，已得到 { $votes } 票。
 election-contenders = { $nodes } 仍可能当选，各需要 { $need } 票。
 election-contenders-and-losers = { $nodes } 仍可能当选，{ $losers } 已无法当选。
 election-first-term = Raft 把时间分成一个个任期，每个任期都从选举开始。
@@ -43,13 +43,12 @@ election-majority = 候选人需要得到多数节点的选票。
 election-old-term = 旧任期的消息不再算数。
 election-leader = { $node } 是任期 { $term } 的领导者。
 election-won = 它获得了过半选票，这个任期不可能再有别的节点当选。
-election-tour = 看看领导者会做什么。
+election-tour = 看看领导者会做什么
 election-split = 选票瓜分：任期 { $term } 没有候选人能当选。
 election-new-term = 候选人再次超时后，会在新的任期重试。
 election-select-candidate = 点击一个候选人，让它超时。
 election-deliver = 送达下一条消息
 election-restart = 重新开始
-election-sandbox = 在沙盒中打开
 
 ## The card and the rules
 

@@ -37,7 +37,7 @@ test("a newcomer guesses wrong, crashes the leader, and finds out who leads next
   await pass(page, 350);
   await button(page, "What does a leader do?").click();
   await skipBeats(page);
-  for (const name of ["Next", "So that a better candidate gets its turn", "Crash the leader"]) {
+  for (const name of ["Continue", "So that a better candidate gets its turn", "Continue"]) {
     await button(page, name).click();
     await pass(page, 350);
   }
@@ -308,7 +308,7 @@ test("a task is done by hand, undone, or shown, and nothing of the lesson happen
   await act(page, 4, /^Restart(?! with)/);
   await until(page, "the task is done", async () => await page.getByText("You did it.").count() > 0);
   assert.equal(await headline(page), "You did it.");
-  await button(page, "Previous").click();
+  await button(page, "Back").click();
   await button(page, "Just show me").click();
   await until(page, "the lesson's own way", async () => await page.getByText("Restarting one node restored").count() > 0);
   assert.equal(await page.getByText("You did it.").count(), 0);

@@ -519,7 +519,7 @@ test("D13 chapters lead through a run, by button and by key; without chapters th
   const it = await open(browser, `${server.address}#${fragment(classic({ title: "A lesson", chapters }))}`);
   const { page } = it;
   await notice(page, "Look at the fuses.");
-  await button(page, "Next").click();
+  await button(page, "Continue").click();
   await until(page, "the second chapter", async () => await page.getByText("Look at node 2.").count() === 1);
   assert.ok(await position(page) >= 6);
   // The page ignores a key that follows a change of chapter too closely.

@@ -28,7 +28,11 @@ async function present(page, key = "PageDown") {
     const text = (await page.locator(".lesson").textContent()).replace(/\s+/g, " ");
     if (text === cards.at(-1)?.text) return cards;
     const isCut = await page.locator(".lesson .explanation").evaluateAll((all) => all.some((it) => it.scrollHeight > it.clientHeight + 2));
-    cards.push({ text, isCut, step: Number(text.match(/· (\d+) of/)[1]), isQuestion: text.includes("Just show me") });
+    const answers = await page.locator(".lesson :is(.choices .so, .recap)").evaluateAll((all) => all.map((it) => {
+      const { height, bottom } = it.getBoundingClientRect();
+      return height > 0 && bottom <= it.closest(".lesson").querySelector(".do").getBoundingClientRect().top;
+    }));
+    cards.push({ text, isCut: isCut || answers.includes(false), answerCount: answers.length, step: Number(text.match(/· (\d+) of/)[1]), isQuestion: text.includes("Just show me") });
     do {
       await pass(page, 320);
       await page.keyboard.press(key);
@@ -102,6 +106,12 @@ test("the lecture is played to its end with the right arrow, and fits a laptop's
   assert.deepEqual(cards.filter((card) => card.isCut), []);
   await page.keyboard.press("ArrowUp");
   assert.doesNotMatch(await page.locator(".lesson").textContent(), /What to remember/);
+});
+
+test("every answer of the lecture is in view at 1280 × 800", async (t) => {
+  const cards = await present(await visit(t, teaching.link("the lecture"), { ...NEW_USER, viewport: { width: 1280, height: 800 } }));
+  assert.deepEqual(cards.filter((card) => card.isCut), []);
+  for (const step of [6, 9, 32]) assert.equal(cards.findLast((card) => card.step === step).answerCount, 1, `step ${step}`);
 });
 
 test("the lecture starts as quoted, goes on by Enter in full screen, and leaves full screen with Exit", async (t) => {

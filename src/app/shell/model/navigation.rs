@@ -19,7 +19,7 @@ use crate::app::stage::playback::model::player::PlaybackState;
 use crate::app::stage::run::model::ending::Ending;
 use crate::app::stage::run::model::lesson_player::LessonMsg;
 use crate::app::stage::run::model::protocol_view::Pane;
-use crate::app::stage::run::model::view_state::Overlay;
+use crate::app::stage::run::model::view_state::{Overlay, ViewMsg};
 use crate::app::stage::saved_runs::model::current::{self, RunsMsg};
 use crate::scenario::Run;
 use crate::session::Session;
@@ -77,6 +77,9 @@ impl Page {
             NavigationMsg::Go(Place::Sandbox) => {
                 if previous_place == Place::Sandbox {
                     self.view_state.close();
+                    if self.context().is_for_reader() {
+                        self.view_state.update(ViewMsg::OpenTools);
+                    }
                 }
                 self.pause_lesson(environment);
                 if self.runs.election().is_some() {
@@ -184,16 +187,17 @@ impl Page {
             scheduled_us: self.schedule_at_us.take(),
             viewpoint: self.view_state.viewpoint.take(),
             until_parameter: self.view_state.question_ending.take().and_then(Ending::until_parameter),
+            tools: self.view_state.tools,
         }
     }
 
     fn restore_set_aside(
         &mut self,
-        SetAside { fragment, panels, compared_run, scheduled_us, viewpoint, until_parameter: ending, .. }: SetAside,
+        SetAside { fragment, panels, compared_run, scheduled_us, viewpoint, until_parameter: ending, tools, .. }: SetAside,
     ) {
         self.runs.route.set_fragment(&fragment);
         self.view_state.show(panels.overlay);
-        self.view_state.requested_ending = ending;
+        (self.view_state.requested_ending, self.view_state.tools) = (ending, tools);
         self.view_state.viewpoint = viewpoint.or(self.view_state.viewpoint);
         (self.panels, self.compared_run, self.schedule_at_us) =
             (panels, compared_run.or(self.compared_run.take()), scheduled_us);

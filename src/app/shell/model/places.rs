@@ -7,6 +7,7 @@ use crate::app::panels::new_cluster::model::form::NewCluster;
 use crate::app::panels::why::model::WhyState;
 use crate::app::places::check_logs::model::state::ImportedLogs;
 use crate::app::stage::run::model::comparison::ComparedRun;
+use crate::app::stage::run::model::view_state::Tools;
 use crate::app::stage::run::model::view_state::{Overlay, Viewpoint};
 use crate::session::Session;
 
@@ -56,6 +57,7 @@ pub struct SetAside {
     pub viewpoint: Option<Viewpoint>,
     /// The URL parameter `until`, which says where playback stops to answer a shared run's question.
     pub until_parameter: Option<String>,
+    pub tools: Tools,
 }
 
 /// The state of the places that are not on screen, and what is needed to return to them.

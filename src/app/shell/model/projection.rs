@@ -12,7 +12,7 @@ use crate::app::stage::narration::model::hint::{Hint, hint};
 use crate::app::stage::run::model::comparison::ComparedRun;
 use crate::app::stage::run::model::protocol_view::Pane;
 use crate::app::stage::run::model::view_state::Overlay;
-use crate::report::narration::headline::headline;
+use crate::app::stage::run::model::view_state::Tools;
 
 impl Page {
     /// Rebuilds the text of the scene after a change of language.
@@ -43,6 +43,10 @@ impl Page {
         if let Some(session) = self.runs.session() {
             let (generation, _) = self.runs.generation();
             self.table_plan.update(generation, session, self.lesson_player.course());
+            if self.context().is_for_reader() {
+                self.table_plan
+                    .look_for_entries(session, self.view_state.question_ending.map(|ending| ending.position));
+            }
             // One delivery by hand can complete a wave, but the user is then following single events.
             let is_single_edit = session.undo_position().is_some_and(|start| start + 1 == session.position());
             self.playback.is_after_wave = self.playback.shows_moves
@@ -63,7 +67,7 @@ impl Page {
             && self.context().shown_question().is_none()
         {
             let headlines = self.source().side_headlines().map(|sides| sides.join(" "));
-            self.playback.rest_at_headline(headlines.unwrap_or_else(|| headline(session).text.plain(session.names())));
+            self.playback.rest_at_headline(session, headlines);
         }
         let redraw_us = self.source().next_change_us();
         self.playback.redraw_us = redraw_us;
@@ -108,6 +112,7 @@ impl Page {
         }
         self.control().apply_story_restrictions();
         self.control().update_viewpoint();
+        self.sync_tools();
         self.protocol_view.sync_selection(&self.view_state);
         let is_protocol_view = self.view_state.is_protocol_view;
         let lesson_pane = || self.context().references().and_then(|references| references.pane);
@@ -117,6 +122,16 @@ impl Page {
         let (generation, _) = self.runs.generation();
         self.mode_comparison.follow(self.runs.session().filter(|_| pane == Some(Pane::Modes)), generation);
         self.control().check_attempt();
+    }
+
+    /// Only the simple view of the whole cluster, on the full page, is arranged for a reader.
+    fn sync_tools(&mut self) {
+        let is_embedded = self.runs.route.other_parameters.get("embed").is_some();
+        if is_embedded || self.preferences.is_presenting || self.lesson_player.course().is_some() {
+            self.view_state.tools = Tools::Shown;
+        } else if self.view_state.is_protocol_view || self.view_state.viewpoint.is_some() {
+            self.view_state.tools = Tools::Requested;
+        }
     }
 
     /// The explanation of the *Why?* panel, while it is on screen.

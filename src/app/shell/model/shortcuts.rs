@@ -69,6 +69,9 @@ pub fn key_message(page: &Page, key: Key) -> Option<PageMsg> {
         Key::Shortcut(Shortcut::Digit(index)) if is_picking_nodes => {
             Effect::Toolbar(ToolbarMsg::Pick(page.session()?.sim().ids().nth(index)?)).into()
         }
+        Key::Shortcut(Shortcut::Escape) if page.view_state.overlay() == Overlay::Why && !is_picking_nodes => {
+            Effect::Toggle(Overlay::Why).into()
+        }
         Key::Shortcut(Shortcut::Escape) if has_toolbar_hint => Effect::Toolbar(ToolbarMsg::Dismiss).into(),
         // The report stays available in *Check logs*.
         Key::Shortcut(Shortcut::Escape) if screen == Some(Screen::LogReport) && page.import_percent.is_none() => {

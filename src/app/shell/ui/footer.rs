@@ -66,6 +66,9 @@ pub fn footer(
     let is_protocol_view = page.view_state.is_protocol_view;
     let awaits_commit = page.source().controls().has_commit_skip && page.session().is_some_and(has_waiting_write);
     let is_at_start = page.session().is_some_and(|session| session.begun() == 0 && session.playhead_us() == 0);
+    let has_options = page.source().controls().has_playback_options;
+    // A run that consists of moves takes no time. The clock keeps its place, so that the timeline does not move.
+    let is_clock_idle = !is_protocol_view && page.session().is_some_and(|session| session.known_us() == 0);
     let folded_buttons = round_buttons(page, ButtonKind::MenuItem, on_effect);
     html! {
         <footer class="playback">
@@ -76,14 +79,27 @@ pub fn footer(
                 is_step_primary={is_primary && is_protocol_view}
                 send={on_time.clone()}
             >
-                { destination_menu(is_adaptive, awaits_commit, folded_buttons, on_time) }
+                if has_options {
+                    { destination_menu(is_adaptive, awaits_commit, folded_buttons, on_time) }
+                }
             </Transport>
             { round_buttons(page, ButtonKind::Secondary, on_effect) }
-            <SpeedMenu pace={page.playback.pace()} {is_adaptive} send={on_time.clone()} />
+            if has_options {
+                <SpeedMenu pace={page.playback.pace()} {is_adaptive} send={on_time.clone()} />
+            }
             <div class="track">
-                <span class="clock" role="timer" aria-label={label!("page-simulated-time")} ref={clock} />
+                if has_options {
+                    <span
+                        class={classes!("clock", is_clock_idle.then_some("idle"))}
+                        role="timer"
+                        aria-label={label!("page-simulated-time")}
+                        ref={clock}
+                    />
+                }
                 { timeline }
-                { branches_button(page, on_effect) }
+                if has_options {
+                    { branches_button(page, on_effect) }
+                }
             </div>
         </footer>
     }

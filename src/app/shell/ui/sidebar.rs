@@ -117,7 +117,8 @@ fn current_panel(page: &Page, callbacks: &Callbacks) -> Option<Html> {
     let content = match page.view_state.overlay() {
         Overlay::NewCluster => new_cluster::ui::form::panel(
             &page.panels.new_cluster,
-            on_effect,
+            &page.lesson_tracker.lessons,
+            context,
             &callbacks.page.reform(PageMsg::NewCluster),
         ),
         Overlay::STATE_EDITOR => state_editor::ui::panel(
@@ -168,7 +169,7 @@ fn with_form(page: &Page, callbacks: &Callbacks, content: Html) -> Html {
 }
 
 /// Renders the sidebar. It includes the [callout], the speech bubble that explains a
-/// decision, if that does not fit into the cluster view.
+/// decision, if the cluster view is too narrow for bubbles.
 pub fn sidebar(
     page: &Page,
     narration: &Rc<Narration>,

@@ -5,7 +5,7 @@ use crate::app::common::ui::browser;
 use crate::app::common::ui::recap::recap_list;
 use crate::app::shell::model::slide::{ComparedSide, Slide, SlideShape};
 use crate::app::stage::callout::ui::{callout_annotation, callout_block};
-use crate::app::stage::callout::view::placement::place_bubble;
+use crate::app::stage::callout::view::placement::place_whole_bubble;
 use crate::app::stage::cluster::ui::drawing::ClusterView;
 use crate::app::stage::cluster::ui::viewport::Viewport;
 use crate::app::stage::cluster::view::placement::StageArea;
@@ -126,7 +126,7 @@ impl SlideView {
         let Slide { text, scene, callout, .. } = slide;
         let layout = viewport.layout.as_ref()?;
         let arrows = viewport.motion.arrows();
-        let bubble = callout.as_ref().and_then(|callout| place_bubble(callout, scene, layout, &arrows));
+        let bubble = callout.as_ref().and_then(|callout| place_whole_bubble(callout, scene, layout, &arrows));
         let annotation = callout.as_ref().map(|callout| callout_annotation(callout, bubble.as_ref(), scene, layout));
         let shape_class = match slide.layout.shape {
             SlideShape::Columns => "",

@@ -114,7 +114,7 @@ pub fn show_card(
 ) -> Html {
     let (title, can_answer) = (&card.title, card.question.is_some());
     let name = card.progress.map_or_else(|| title.clone(), |(index, count)| format!("{title} {} / {count}", index + 1));
-    // *Previous* has its own slot, so that it keeps the focus while the other buttons change.
+    // *Back* has its own slot, so that it keeps the focus while the other buttons change.
     let (back_buttons, other_buttons): (Vec<_>, Vec<_>) =
         card.buttons.iter().partition(|button| button.style == ButtonStyle::Back);
     let sentence_html = |text| render_sentence(text, context.session.names(), context.on_sentence);
@@ -230,6 +230,7 @@ pub fn show_card(
                 }
             </div>
             { recap_list(&card.recap, label!("recap")) }
+            { recap_list(&card.correct_order, label!("lessons-correct-answer")) }
             if !card.setting_choices.is_empty() {
                 { segmented_control(label!("challenge-setting"), card.setting_choices.clone(), context.on_effect) }
             }

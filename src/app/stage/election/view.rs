@@ -2,13 +2,14 @@
 //! timeout and delivery. It is meant for beginners, so it uses the simplified picture of the
 //! [story](crate::app::stage::story).
 
+use crate::app::stage::cluster::view::ballot::Ballot;
 use crate::app::stage::cluster::view::messages::Flight;
 use crate::app::stage::cluster::view::scene::{Scene, scene};
 use crate::app::stage::story::view::scene::SceneSimplifier;
 use crate::explain::{Change, change};
 use crate::lesson::story::Vocabulary;
 use crate::outcome::candidate_status::{CandidateStatus, candidate_status};
-use crate::raft::{Ballot, ReplicaId, ReplicaSet, RoleKind, Traffic};
+use crate::raft::{self, ReplicaId, ReplicaSet, RoleKind, Traffic};
 use crate::report::wording::{self, language};
 use crate::session::Session;
 use crate::sim::{Sim, TraceEventKind, notes_of};
@@ -37,7 +38,7 @@ pub fn election_scene(session: &Session) -> Scene {
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ElectionText {
-    /// Who has won, or who can still win.
+    /// Who has won, how many votes the one candidate has, or who can still win.
     pub headline: String,
     /// The rule behind the last step or the result.
     pub explanation: String,
@@ -47,6 +48,15 @@ pub struct ElectionText {
 
 fn term_of(sim: &Sim, node: ReplicaId) -> u32 {
     sim.status(node).map_or(0, |status| status.epoch)
+}
+
+fn latest_term(sim: &Sim) -> u32 {
+    sim.ids().map(|node| term_of(sim, node)).max().unwrap_or(0)
+}
+
+/// The leader of the latest term.
+pub fn winner(sim: &Sim) -> Option<ReplicaId> {
+    sim.leader().filter(|&(_, term)| term == latest_term(sim)).map(|(leader, _)| leader)
 }
 
 /// Says what will become of the vote that a node has just granted.
@@ -77,7 +87,7 @@ fn rule_of_last_step(session: &Session) -> String {
     let is_commit = false;
     let change = change(session.last_step(), is_commit);
     if let Some((voter, _)) = delivery
-        && notes_of(session.last_step()).any(|note| note.ballot() == Some(Ballot::Granted))
+        && notes_of(session.last_step()).any(|note| note.ballot() == Some(raft::Ballot::Granted))
         && let Some(rule) = rule_of_vote(session, voter, change == Some(Change::Deposed(voter)))
     {
         return rule;
@@ -96,7 +106,7 @@ fn rule_of_last_step(session: &Session) -> String {
 /// when it learns of that one.
 pub fn election_text(session: &Session) -> ElectionText {
     let (sim, phrases) = (session.sim(), wording::phrases(session));
-    let latest_term = sim.ids().map(|node| term_of(sim, node)).max().unwrap_or(0);
+    let latest_term = latest_term(sim);
     let is_candidate = |&node: &ReplicaId| {
         sim.status(node).is_some_and(|status| (status.role, status.epoch) == (RoleKind::Candidate, latest_term))
     };
@@ -104,8 +114,8 @@ pub fn election_text(session: &Session) -> ElectionText {
     let contenders: ReplicaSet =
         candidates.iter().filter(|&node| candidate_status(session, node) == CandidateStatus::CanWin).collect();
     let losers = candidates.without(contenders);
-    let (headline, explanation, instruction): (Sentence, _, _) = match sim.leader() {
-        Some((leader, leader_term)) if leader_term == latest_term => {
+    let (headline, explanation, instruction): (Sentence, _, _) = match winner(sim) {
+        Some(leader) => {
             (tr!("election-leader", node = language().who(leader), term = latest_term), label!("election-won"), None)
         }
         _ if latest_term == 0 => {
@@ -123,8 +133,14 @@ pub fn election_text(session: &Session) -> ElectionText {
                 _ => "election-contenders-and-losers",
             };
             let (contender_names, majority_size) = (phrases.nodes(contenders), sim.voters().majority());
-            let headline =
-                tr!(headline_id, nodes = contender_names, losers = phrases.nodes(losers), need = majority_size);
+            let vote_count = |node| Ballot::in_progress(sim, node).map_or(0, |ballot| ballot.granted.len());
+            let headline = tr!(
+                headline_id,
+                nodes = contender_names,
+                losers = phrases.nodes(losers),
+                votes = contenders.iter().next().map_or(0, vote_count),
+                need = majority_size
+            );
             let instruction =
                 if session.position() == 1 { label!("election-select-rival") } else { label!("election-select-arrow") };
             (headline, rule_of_last_step(session), Some(instruction))

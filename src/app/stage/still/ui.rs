@@ -5,7 +5,7 @@
 
 use crate::app::stage::callout::ui::{callout_annotation, callout_block};
 use crate::app::stage::callout::view::content::Callout;
-use crate::app::stage::callout::view::placement::place_bubble;
+use crate::app::stage::callout::view::placement::place_whole_bubble;
 use crate::app::stage::cluster::ui::animation::Motion;
 use crate::app::stage::cluster::ui::drawing::ClusterView;
 use crate::app::stage::cluster::view::arrows::MessageDetails;
@@ -44,7 +44,7 @@ pub fn StillPicture(StillPictureProps { session, size, callout }: &StillPictureP
     let motion = (*use_state(Motion::default)).clone();
     let delivered_messages = &[];
     motion.prepare(&scene, &layout, &MessageDetails::default(), at_us, delivered_messages);
-    let bubble = callout.as_ref().and_then(|callout| place_bubble(callout, &scene, &layout, &motion.arrows()));
+    let bubble = callout.as_ref().and_then(|callout| place_whole_bubble(callout, &scene, &layout, &motion.arrows()));
     let annotation = callout.as_ref().map(|callout| callout_annotation(callout, bubble.as_ref(), &scene, &layout));
     use_effect({
         let (scene, layout, motion) = (scene.clone(), layout.clone(), motion.clone());

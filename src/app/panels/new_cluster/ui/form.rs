@@ -1,6 +1,8 @@
-//! The *New cluster* panel: protocol, size and network, with all other settings on request.
+//! The *New cluster* panel: protocol, size and network, with all other settings on request, and the prepared
+//! scenarios.
 
 use super::settings::settings_fields;
+use crate::app::common::ui::address;
 use crate::app::common::ui::button::{Button, ButtonKind};
 use crate::app::common::ui::controls::segmented_control;
 use crate::app::common::ui::number_field::input_value;
@@ -9,8 +11,9 @@ use crate::app::panels::new_cluster::model::form::{NewCluster, NewClusterMsg};
 use crate::app::panels::new_cluster::model::settings::{Network, cluster};
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::view_state::Overlay;
-use crate::app::stage::run::ui::close_panel_button;
+use crate::app::stage::run::ui::{PanelContext, close_panel_button};
 use crate::label;
+use crate::lesson::Lesson;
 use crate::raft::Family;
 use crate::report::wording::language;
 use crate::scenario::Run;
@@ -114,7 +117,31 @@ fn basic_settings(form: &NewCluster, run: &Run, send: &Callback<NewClusterMsg>) 
     }
 }
 
-pub fn panel(form: &NewCluster, on_effect: &Callback<Effect>, send: &Callback<NewClusterMsg>) -> Html {
+/// Links to the scenarios among `lessons`, which is empty until they are downloaded.
+fn scenario_list(lessons: &[Lesson], is_protocol_view: bool) -> Html {
+    let item = |scenario: &Lesson| {
+        html! {
+            <li>
+                <Button kind={ButtonKind::Row} href={address::of_run(&scenario.scenario_link(), is_protocol_view)}>
+                    { scenario.title.clone() }
+                </Button>
+            </li>
+        }
+    };
+    html! {
+        if !lessons.is_empty() {
+            <h2>{ label!("lessons-scenarios") }</h2>
+            <ul class="scenarios">{ for lessons.iter().filter(|lesson| lesson.is_scenario()).map(item) }</ul>
+        }
+    }
+}
+
+pub fn panel(
+    form: &NewCluster,
+    lessons: &[Lesson],
+    &PanelContext { run, on_effect, .. }: &PanelContext<'_>,
+    send: &Callback<NewClusterMsg>,
+) -> Html {
     let Some(chosen_run) = &form.chosen_run else { return Html::default() };
     let on_settings = send.reform(|draft| NewClusterMsg::Settings(Box::new(draft)));
     let onsubmit = send.reform(|event: SubmitEvent| {
@@ -142,6 +169,7 @@ pub fn panel(form: &NewCluster, on_effect: &Callback<Effect>, send: &Callback<Ne
                         </Button>
                     </p>
                 </form>
+                { scenario_list(lessons, run.view_state.is_protocol_view) }
             }
         </section>
     }

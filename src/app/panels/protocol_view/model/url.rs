@@ -12,6 +12,7 @@ use crate::app::stage::cluster::model::actions::Selected;
 use crate::app::stage::run::model::context::RunContext;
 use crate::app::stage::run::model::passage::BeatParameter;
 use crate::app::stage::run::model::protocol_view::{PANE_NAMES, ProtocolView};
+use crate::app::stage::run::model::view_state::Tools;
 use crate::app::stage::run::model::view_state::{Overlay, Tab, ViewMsg, ViewState};
 use crate::raft::ReplicaId;
 use crate::report::wording;
@@ -135,6 +136,9 @@ pub fn restore_view(
     let was_protocol_view = view_state.is_protocol_view;
     view_state.is_protocol_view =
         has_value("view", "protocol") || was_protocol_view && !has_value("view", "simple") && !is_shared_run;
+    if is_shared_run {
+        view_state.tools = if has_value("view", "simple") { Tools::Requested } else { Tools::Hidden };
+    }
     view_state.tab = if has_value("list", "history") { Tab::Events } else { Tab::Next };
     protocol_view.pane =
         PANE_NAMES.iter().find(|(_, name)| has_value("tab", name)).map(|&(pane, _)| pane).unwrap_or_default();

@@ -9,6 +9,8 @@ pub enum ListMsg {
     Search(String),
     /// Opens a search result that is not a link.
     Show(Target),
+    /// Opens the list at the lessons on KRaft.
+    ShowKraft,
     /// Returns to the unfinished lesson.
     Continue,
     SavedRuns(RunsMsg),

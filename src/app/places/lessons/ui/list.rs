@@ -29,14 +29,13 @@ use yew::prelude::*;
 const PAPER_GROUP: usize = 0;
 
 /// Each section of electives: its group number, and the Fluent ids of its heading and its description.
-const ELECTIVES: [(usize, &str, &str); 7] = [
+const ELECTIVES: [(usize, &str, &str); 6] = [
     (PAPER_GROUP, "lessons-course", "lessons-course-about"),
     (1, "lessons-handling-faults", "lessons-faults-about"),
     (2, "lessons-why-each-rule-matters", "lessons-rules-about"),
     (4, "lessons-clients", "lessons-clients-about"),
     (3, "lessons-kraft", "lessons-kraft-about"),
     (5, "lessons-outages", "lessons-outages-about"),
-    (6, "lessons-scenarios", "lessons-scenarios-about"),
 ];
 
 /// Further search results are folded.
@@ -121,16 +120,14 @@ pub fn Lessons(props: &LessonsProps) -> Html {
     let card = |lesson: &Lesson| {
         html! {
             <li key={lesson.name.clone()}>
-                <Button kind={ButtonKind::Card} href={lesson_url(lesson, *is_protocol_view)}>
+                <Button kind={ButtonKind::Card} href={address::of_lesson(&lesson.name)}>
                     if lesson.topic == PAPER_GROUP {
                         <span class="lesson-number">{ format!("§{}", lesson.notes.section) }</span>
                     } else {
                         <Thumbnail run_fragment={lesson.thumbnail_link.clone()} />
                     }
                     <b>{ lesson.title.clone() }</b>
-                    if !lesson.is_scenario() {
-                        { path::lesson_details(lesson, student_record.status(lesson)) }
-                    }
+                    { path::lesson_details(lesson, student_record.status(lesson)) }
                 </Button>
             </li>
         }

@@ -134,7 +134,7 @@ pub(super) fn path_section(lessons: &[Lesson], student_record: &StudentRecord) -
 
 pub(super) fn kraft_section(lessons: &[Lesson], student_record: &StudentRecord) -> Html {
     html! {
-        <section>
+        <section id="kraft-lessons" tabindex="-1" aria-label={label!("lessons-kraft-course")}>
             <div>
                 <h2>{ label!("lessons-kraft-course") }</h2>
                 <p class="note">{ label!("lessons-offer-kraft") }</p>

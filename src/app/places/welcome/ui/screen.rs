@@ -8,7 +8,7 @@ use crate::app::stage::cluster::ui::standalone::StandaloneCluster;
 use crate::app::stage::cluster::view::carried_entries::entries_by_message;
 use crate::app::stage::cluster::view::picture::Picture;
 use crate::label;
-use crate::lesson::{path, story};
+use crate::lesson::story;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -19,10 +19,12 @@ pub struct WelcomeProps {
     pub on_sandbox: Callback<Option<String>>,
     /// Opens the election that the visitor runs by hand.
     pub on_election: Callback<()>,
+    /// Opens the list of lessons at those on KRaft.
+    pub on_kraft: Callback<()>,
 }
 
 #[component]
-pub fn Welcome(WelcomeProps { has_reduced_motion, on_sandbox, on_election }: &WelcomeProps) -> Html {
+pub fn Welcome(WelcomeProps { has_reduced_motion, on_sandbox, on_election, on_kraft }: &WelcomeProps) -> Html {
     let demo = use_mut_ref(Demo::default);
     let rerender = use_force_update();
     let is_paused = use_state(|| false);
@@ -79,14 +81,11 @@ pub fn Welcome(WelcomeProps { has_reduced_motion, on_sandbox, on_election }: &We
                 <Button size={ButtonSize::Large} href={address::of_lesson(story::NAME)}>
                     { label!("welcome-story") }
                 </Button>
-                <small>{ label!("welcome-choice") }</small>
                 <Button size={ButtonSize::Large} onclick={on_election.reform(|_| ())}>
                     { label!("welcome-election") }
                 </Button>
                 <Button size={ButtonSize::Large} onclick={open_sandbox}>{ label!("welcome-sandbox") }</Button>
-                <Button kind={ButtonKind::Text} href={address::of_lesson(path::KRAFT_LESSONS[0])}>
-                    { label!("lessons-kraft-course") }
-                </Button>
+                <Button kind={ButtonKind::Text} onclick={on_kraft.reform(|_| ())}>{ label!("welcome-kafka") }</Button>
             </section>
             <div class="demo before-terms">
                 <StandaloneCluster

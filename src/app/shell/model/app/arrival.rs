@@ -96,6 +96,7 @@ impl App {
     /// Goes to a place or a screen of the simulator.
     pub(super) fn navigate(&mut self, msg: NavigationMsg) {
         (self.pending_route, self.place_states.practice_page) = (None, None);
+        self.place_states.awaits_kraft_lessons = false;
         self.start_simulator_once();
         self.send_to_page(PageMsg::Navigate(msg));
     }
@@ -320,7 +321,7 @@ impl App {
             _ => {
                 self.awaits_lesson()
                     || matches!(self.page.screen(), Some(Screen::Lessons | Screen::PathEnd))
-                    || self.page.view_state.overlay() == Overlay::Walkthrough
+                    || matches!(self.page.view_state.overlay(), Overlay::Walkthrough | Overlay::NewCluster)
                     || self.page.author.is_active && self.page.author.draft.steps.iter().any(Step::is_lesson)
             }
         };
@@ -333,6 +334,7 @@ impl App {
     /// that its address is kept for another attempt.
     pub(super) fn receive_lessons(&mut self, lessons: Option<LoadedLessons>) {
         if let Some(lessons) = lessons {
+            self.place_states.awaits_kraft_lessons = false;
             self.page.lesson_player.translate(&lessons);
             self.page.lesson_tracker.lessons = lessons.clone();
             (self.place_states.lessons, self.place_states.download) = (lessons, LessonDownload::Complete);

@@ -62,8 +62,9 @@ impl App {
         let mut parameters: Parameters = page.view_parameters().into_iter().collect();
         let (prefers_protocol_view, shows_protocol_view) =
             (page.preferences.is_protocol_view, page.view_state.is_protocol_view);
-        // Without this parameter, a reload would switch to the preferred view.
-        if prefers_protocol_view && !shows_protocol_view && page.runs.election().is_none() {
+        // Without this parameter, a reload would switch to the preferred view, or hide the tools again.
+        let has_own_view = page.runs.election().is_some() || page.context().is_for_reader();
+        if !shows_protocol_view && (prefers_protocol_view && !has_own_view || page.context().has_requested_tools()) {
             parameters.set("view", Some("simple"));
         }
         // A walkthrough names its step, from 1. While its lessons load, that is the step that it is waiting to show.

@@ -140,6 +140,8 @@ pub struct PlaceStates {
     pub download: LessonDownload,
     /// The text in the search field of *Lessons*.
     pub search_text: String,
+    /// Whether *Lessons* is to open at the lessons on KRaft, once they are downloaded.
+    pub awaits_kraft_lessons: bool,
     pub practice: Practice,
     pub assignments: Assignments,
     /// `None` while the user is elsewhere.
@@ -166,6 +168,7 @@ impl App {
         let simulator_route =
             if route.subject.is_practice() { route.to_subject(Subject::Sandbox) } else { route.clone() };
         let place_states = PlaceStates {
+            awaits_kraft_lessons: false,
             lessons: LoadedLessons::default(),
             download: LessonDownload::NotRequested,
             search_text: String::new(),

@@ -7,7 +7,7 @@ use super::history::RouteCause;
 use super::recognition::StoredRun;
 use super::{App, AppMsg, LessonDownload, PlaceStates, PracticePage, unwritten};
 use crate::app::common::model::environment::LoadedLessons;
-use crate::app::common::model::route::Route;
+use crate::app::common::model::route::{Route, Screen};
 use crate::app::places::assignments::model::solve::SolveMsg;
 use crate::app::places::assignments::model::state::AssignmentMsg;
 use crate::app::places::lessons::model::message::ListMsg;
@@ -102,7 +102,7 @@ impl App {
             }
             AppMsg::Go(_)
             | AppMsg::Page(PageMsg::Navigate(_))
-            | AppMsg::Lessons(ListMsg::Continue | ListMsg::Show(_)) => RouteCause::Navigation,
+            | AppMsg::Lessons(ListMsg::Continue | ListMsg::Show(_) | ListMsg::ShowKraft) => RouteCause::Navigation,
             _ if msg.is_closing() => RouteCause::Closing,
             _ => RouteCause::Other,
         };
@@ -155,6 +155,10 @@ impl App {
             }
             AppMsg::Lessons(ListMsg::Search(text)) => self.place_states.search_text = text,
             AppMsg::Lessons(ListMsg::Show(target)) => self.send_to_page(PageMsg::ShowSearchTarget(target)),
+            AppMsg::Lessons(ListMsg::ShowKraft) => {
+                self.navigate(NavigationMsg::Show(Some(Screen::Lessons)));
+                self.place_states.awaits_kraft_lessons = self.place_states.lessons.is_empty();
+            }
             AppMsg::Lessons(ListMsg::Continue) => self.navigate(NavigationMsg::ResumeLesson),
             AppMsg::Lessons(ListMsg::SavedRuns(msg)) => self.send_to_page(Effect::Runs(msg)),
             AppMsg::LessonsLoaded(lessons) => self.receive_lessons(lessons),

@@ -29,6 +29,7 @@ pub fn source_in<'a>(page: &'a Page, context: RunContext<'a>) -> Box<dyn Source 
         preview,
         mode_comparison: &page.mode_comparison,
         outcome_sampling: &page.outcome_sampling,
+        table_plan: &page.table_plan,
         shown_steps: &page.shown_steps,
         named_moves: &page.named_moves,
         run_generation,

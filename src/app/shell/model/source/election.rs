@@ -71,7 +71,7 @@ impl Source for ElectionSource<'_> {
     }
 
     fn controls(&self) -> Controls {
-        Controls { is_by_hand: true, hides_footer: true, ..Controls::default() }
+        Controls { is_by_hand: true, ..Controls::default() }
     }
 
     fn playback_controls(&self) -> PlaybackControls {

@@ -54,7 +54,7 @@ impl Source for LogSource<'_> {
     }
 
     fn controls(&self) -> Controls {
-        Controls { has_view_switches: true, has_timeline_bar: true, ..Controls::default() }
+        Controls { has_view_switches: true, has_playback_options: true, has_timeline_bar: true, ..Controls::default() }
     }
 
     fn playback_controls(&self) -> PlaybackControls {

@@ -114,6 +114,7 @@ impl Source for NodeSource<'_> {
             reveal_switch: self.run_source.context.view_state.viewpoint,
             // The button that jumps to where two runs first differ needs the whole of the compared run.
             has_first_difference_button: self.compared_view.is_none(),
+            has_playback_options: true,
             has_timeline_bar: true,
             ..Controls::default()
         }

@@ -6,6 +6,7 @@ use crate::app::panels::executor::model::ModeComparison;
 use crate::app::panels::outcomes::model::OutcomeSampling;
 use crate::app::panels::protocol_view::model::contents::{Contents, Widths};
 use crate::app::panels::protocol_view::model::workspace::{Arrangement, arrange_run};
+use crate::app::shell::model::table_plan::TablePlan;
 use crate::app::stage::callout::view::content::Callout;
 use crate::app::stage::chapter::model::card::card;
 use crate::app::stage::chapter::model::content::Card;
@@ -48,6 +49,7 @@ pub struct RunSource<'a> {
     pub mode_comparison: &'a ModeComparison,
     /// The estimated share of each outcome of an election.
     pub outcome_sampling: &'a OutcomeSampling,
+    pub table_plan: &'a TablePlan,
     pub shown_steps: &'a ShownSteps,
     pub named_moves: &'a NamedMoves,
     /// It changes when another run opens.
@@ -195,6 +197,9 @@ impl Source for RunSource<'_> {
     }
 
     fn arrangement(&self, screen_rem: (f64, f64)) -> Arrangement {
+        if self.context.is_for_reader() && self.context.compared_run.is_none() && !self.table_plan.has_entries {
+            return Arrangement::Simple(None);
+        }
         arrange_run(self.context, screen_rem)
     }
 
@@ -250,7 +255,8 @@ impl Source for RunSource<'_> {
         let context = self.context;
         let session = context.session.filter(|_| context.is_sandbox() && !context.view_state.is_protocol_view)?;
         // A question and its answer have their own, shorter lists.
-        if context.shown_question().is_some() || context.is_at_question_ending() && context.withholds_controls() {
+        let is_at_answer = context.is_at_question_ending() && context.withholds_controls();
+        if context.is_for_reader() || context.shown_question().is_some() || is_at_answer {
             return None;
         }
         // A wave ends with whichever message was due last, which is rarely worth a row.
@@ -272,12 +278,14 @@ impl Source for RunSource<'_> {
 
     fn controls(&self) -> Controls {
         let is_simple_view = !self.context.view_state.is_protocol_view;
+        let has_tools = !self.context.is_for_reader();
         Controls {
+            has_playback_options: has_tools,
             has_view_switches: self.context.session.is_some() && !self.context.view_state.is_setting_up(),
             reveal_switch: self.context.view_state.viewpoint,
             has_narration_buttons: true,
             // The protocol view has them above its list of events.
-            has_round_buttons: self.context.is_sandbox() && is_simple_view,
+            has_round_buttons: self.context.is_sandbox() && is_simple_view && has_tools,
             has_commit_skip: true,
             has_selectable_entries: true,
             has_first_difference_button: true,

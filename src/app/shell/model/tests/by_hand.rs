@@ -187,6 +187,11 @@ fn the_headline_and_the_steps_agree_with_a_count_of_the_votes() {
                 assert_eq!(headline, format!("Split vote: no candidate can win term {term}."), "seed {seed}");
                 assert_eq!(invitation.unwrap(), "Select a candidate to make it time out.");
                 results.insert("split");
+            } else if let ([candidate], true) = (&Vec::from_iter(contenders.clone())[..], losers.is_empty()) {
+                let votes = session.sim().votes(ReplicaId(*candidate)).unwrap().granted;
+                assert!(votes.iter().all(|voter| nodes[&voter.0].voted == Some(ReplicaId(*candidate))), "seed {seed}");
+                assert_eq!(headline, format!("Node {} has {} of the 3 votes it needs.", candidate + 1, votes.len()));
+                results.insert("counting");
             } else {
                 let claimed = (
                     named(headline.split(" can ").next().unwrap()),
@@ -197,5 +202,5 @@ fn the_headline_and_the_steps_agree_with_a_count_of_the_votes() {
             }
         }
     }
-    assert_eq!(results.len(), 3);
+    assert_eq!(results.len(), 4);
 }

@@ -7,7 +7,7 @@ use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::model::narrated::message_details;
 use crate::app::shell::model::page::Page;
 use crate::app::shell::model::source::interface::Side;
-use crate::app::stage::callout::view::placement::place_bubble;
+use crate::app::stage::callout::view::placement::place_whole_bubble;
 use crate::app::stage::cluster::view::arrows::{Arrow, Arrows, MarkKind};
 use crate::app::stage::cluster::view::key::{Key, Symbol};
 use crate::app::stage::cluster::view::layout::SceneLayout;
@@ -155,7 +155,7 @@ fn with_three_nodes_and_no_partition_every_callout_is_a_bubble_on_a_laptop() {
         let (layout, arrows) = picture(page);
         (scene.nodes.len() <= 3
             && layout.partition_lines.is_empty()
-            && place_bubble(callout, scene, &layout, &arrows).is_none())
+            && place_whole_bubble(callout, scene, &layout, &arrows).is_none())
         .then(|| callout.quotation())
     });
 }

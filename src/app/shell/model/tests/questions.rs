@@ -74,8 +74,8 @@ fn a_released_question_stops_at_the_win_and_can_be_asked_again_or_continued() {
 }
 
 #[test]
-fn the_controls_wait_until_the_user_continues_or_pauses_and_then_stay() {
-    let mut tab = BrowserTab::open(RIVAL_WRITES);
+fn in_an_embed_the_controls_wait_until_the_user_continues_or_pauses_and_then_stay() {
+    let mut tab = BrowserTab::open(&format!("?embed{RIVAL_WRITES}"));
     let are_withheld = |tab: &BrowserTab| tab.page().context().withholds_controls();
     assert!(are_withheld(&tab));
     tab.play(SEE_WHAT_HAPPENS);

@@ -24,6 +24,8 @@ use gloo_utils::{document, window};
 
 /// The selector of the glossary term or the rule to which a search result has led.
 const SEARCH_TARGET: &str = ".search-target";
+/// The lessons on KRaft, or the heading of the list while they are being downloaded.
+const KRAFT_LESSONS: &str = "#kraft-lessons; h1";
 
 impl Root {
     /// A value that changes with the screen. The stage counts as one screen, whatever it shows.
@@ -98,6 +100,8 @@ impl Root {
         match msg {
             AppMsg::Page(PageMsg::Effect(Effect::AskLive | Effect::CloseLiveQuestion)) => Some(".narration h1"),
             AppMsg::Lessons(ListMsg::Show(_)) => Some(SEARCH_TARGET),
+            AppMsg::Lessons(ListMsg::ShowKraft) => Some(KRAFT_LESSONS),
+            AppMsg::LessonsLoaded(_) if self.app.place_states().awaits_kraft_lessons => Some(KRAFT_LESSONS),
             // On a narrow screen, the chosen rule change is shown below all the cards, so go there. The focus stays if
             // the user has only adjusted a parameter of the same change.
             AppMsg::Page(PageMsg::WhatIf(WhatIfMsg::Choose(rule_change)))

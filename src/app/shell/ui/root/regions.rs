@@ -15,6 +15,7 @@ use crate::app::shell::ui::sidebar::has_drawer;
 use crate::app::stage::callout::ui::callout_annotation;
 use crate::app::stage::cluster::ui::drawing::{Annotation, ClusterView};
 use crate::app::stage::cluster::view::arrows::DETAILED_NODES_MAX;
+use crate::app::stage::election;
 use crate::app::stage::node_table::ui::legend::legend;
 use crate::app::stage::node_table::ui::table::Table;
 use crate::app::stage::node_table::view::run::{TableOptions, node_table};
@@ -40,12 +41,12 @@ const FEW_ROWS: usize = 3;
 const LOW_SCREEN_REM: f64 = 25.0;
 
 impl Root {
-    /// An [election by hand](crate::app::stage::election) has no toolbar. While the user sees the run as one node, a
-    /// switch between that view and the whole cluster replaces it.
+    /// An [election by hand](crate::app::stage::election) has no toolbar, and neither has the reader of a link. While
+    /// the user sees the run as one node, a switch between that view and the whole cluster replaces it.
     pub(super) fn toolbar(&self) -> Html {
         let (run, source) = (self.app.page().context(), self.app.page().source());
         let controls = source.controls();
-        if controls.is_by_hand {
+        if controls.is_by_hand || run.is_for_reader() {
             return Html::default();
         }
         if let Some(bar) = controls.reveal_switch.and_then(|switch| viewpoint_bar(run, switch, &self.callbacks.effect))
@@ -125,6 +126,9 @@ impl Root {
             return Html::default();
         }
         let session = self.app.page().session();
+        if let Some(session) = session.filter(|_| controls.is_by_hand) {
+            return election::ui::footer(session, &self.callbacks.effect);
+        }
         let now_us = session.map(|session| session.sim().now_us()).or(self.app.page().playhead_us()).unwrap_or(0);
         let position = session.map_or(0, |session| session.position());
         let timeline = html! {
@@ -200,7 +204,7 @@ impl Root {
         // A small screen on its side has the table below the text, unless the text needs the whole height.
         let has_three_columns = run.lesson_player.course().is_some()
             || matches!(self.panels.content.arrangement, Arrangement::Tabs(_))
-            || page.preferences.is_presenting
+            || page.preferences.is_presenting && run.asked_question().is_some()
             || !is_embedded && self.sizes.screen_rem().1 < LOW_SCREEN_REM;
         classes!(
             arrangement_classes,

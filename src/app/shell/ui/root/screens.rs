@@ -7,6 +7,7 @@ use crate::app::common::ui::button::{Button, ButtonKind};
 use crate::app::common::ui::{address, manual};
 use crate::app::panels::why;
 use crate::app::places::help::ui::legend::help_page;
+use crate::app::places::lessons::model::message::ListMsg;
 use crate::app::places::lessons::model::record::StudentRecord;
 use crate::app::places::lessons::ui::list::Lessons;
 use crate::app::places::lessons::ui::path::path_summary;
@@ -64,6 +65,7 @@ impl Root {
         let is_lesson_without_task = page.lesson_player.course().is_some() && !page.lesson_player.has_task();
         let outline = outline(page.context()).filter(|_| !is_protocol_view);
         let has_two_runs = page.compared_run.is_some() && page.explanation().is_none();
+        let is_by_hand = page.source().controls().is_by_hand;
         let has_own_grid = has_two_runs || outline.is_some();
         let class = classes!(
             "page",
@@ -72,7 +74,8 @@ impl Root {
             inspection.is_some_and(|inspection| inspection.is_selected).then_some("inspecting"),
             self.layout_classes(),
             story_classes(page.context()),
-            page.source().controls().is_by_hand.then_some("by-hand"),
+            is_by_hand.then_some("by-hand"),
+            (is_by_hand || page.context().is_for_reader() || page.context().withholds_controls()).then_some("reading"),
             has_drawer(page).then_some("with-drawer"),
             (page.view_state.overlay() == Overlay::Walkthrough && page.compared_run.is_none()).then_some("authoring"),
             (page.view_state.overlay() == Overlay::STATE_EDITOR).then_some("setting-up"),
@@ -207,8 +210,9 @@ impl Root {
                     .app
                     .reform(|link: Option<String>| link.map_or(AppMsg::Go(Place::Sandbox), AppMsg::FollowLink));
                 let on_election = callbacks.app.reform(|()| AppMsg::FollowLink(address::of(Subject::Election)));
+                let on_kraft = callbacks.app.reform(|()| AppMsg::Lessons(ListMsg::ShowKraft));
                 let has_reduced_motion = self.prefers_reduced_motion();
-                ("welcome", html! { <Welcome {has_reduced_motion} {on_sandbox} {on_election} /> })
+                ("welcome", html! { <Welcome {has_reduced_motion} {on_sandbox} {on_election} {on_kraft} /> })
             }
             Screen::Help => ("sectioned", help_page(page.view_state.searched_term_index)),
             Screen::CheckLogs => {

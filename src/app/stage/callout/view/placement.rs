@@ -1,8 +1,8 @@
 //! Fits a [speech bubble](crate::app::stage::callout) beside its node.
 //!
 //! A callout has one font size, and nothing moves for it. It prefers few lines and the outer side of its node, and
-//! never covers a wall or speaks across a partition. If it fits nowhere around the node however it is wrapped, it is
-//! shown with the text beside the picture instead.
+//! avoids walls and arrows. In a running picture a node always speaks in the same way: where the whole text has no room,
+//! the bubble keeps only its heading. Only a narrow picture, such as a phone's, has no bubbles at all.
 
 use super::content::Callout;
 use crate::app::stage::cluster::view::arrows::{Arrows, Rect};
@@ -21,11 +21,11 @@ const PADDING_REM: Point = (0.6, 0.4);
 /// In units of the font size.
 pub const LINE_HEIGHT: f64 = 1.2;
 /// The line widths that are tried, in units of the font size.
-const LINE_WIDTHS: std::ops::RangeInclusive<u8> = 9..=34;
+const LINE_WIDTHS: std::ops::RangeInclusive<u8> = 7..=34;
 /// The distance between a bubble and its node's timer.
 const TAIL_REM: f64 = 0.8;
 /// The longer distances that are tried where notes or arrows are in the way.
-const LONG_TAILS_REM: [f64; 3] = [2.0, 3.5, 5.0];
+const LONG_TAILS_REM: [f64; 4] = [2.0, 3.5, 5.0, 7.0];
 /// The least distance from an arrow, in pixels.
 const ARROW_GAP: f64 = 4.0;
 /// How many directions around a node are tried.
@@ -50,10 +50,9 @@ fn tail(rect: Rect, speaker: &NodePosition, inset: f64) -> [Point; 2] {
 }
 
 /// The narrowest heading and reason for each number of lines, the most lines first.
-fn wrappings(callout: &Callout) -> Vec<(Vec<String>, Vec<String>)> {
-    let (heading, reason) = (callout.heading(), callout.explanation());
-    let mut wrappings: Vec<_> =
-        LINE_WIDTHS.map(|width| (wrap(&heading, width.into()), wrap(&reason, width.into()))).collect();
+fn wrappings(heading: &str, reason: Option<&str>) -> Vec<(Vec<String>, Vec<String>)> {
+    let reason_lines = |width: u8| reason.map(|reason| wrap(reason, width.into())).unwrap_or_default();
+    let mut wrappings: Vec<_> = LINE_WIDTHS.map(|width| (wrap(heading, width.into()), reason_lines(width))).collect();
     wrappings.retain(|(heading, reason)| heading.len() + reason.len() <= LINES_MAX);
     wrappings.dedup_by_key(|(heading, reason)| (heading.len(), reason.len()));
     wrappings
@@ -73,8 +72,28 @@ fn places_around(
     })
 }
 
-/// Wraps and places a callout. `None` if it does not fit beside its node.
+/// What a bubble says, and what it may cover.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Fit {
+    Whole,
+    Heading,
+    HeadingOverArrows,
+    HeadingOverAnything,
+}
+
+/// Places the callout of a running picture. `None` if that is too narrow for bubbles.
 pub fn place_bubble(callout: &Callout, scene: &Scene, layout: &SceneLayout, arrows: &Arrows) -> Option<Bubble> {
+    [Fit::Whole, Fit::Heading, Fit::HeadingOverArrows, Fit::HeadingOverAnything]
+        .into_iter()
+        .find_map(|fit| place(callout, fit, scene, layout, arrows))
+}
+
+/// Places the callout of a still picture, which has no other way to give the reason. `None` if it does not fit.
+pub fn place_whole_bubble(callout: &Callout, scene: &Scene, layout: &SceneLayout, arrows: &Arrows) -> Option<Bubble> {
+    place(callout, Fit::Whole, scene, layout, arrows)
+}
+
+fn place(callout: &Callout, fit: Fit, scene: &Scene, layout: &SceneLayout, arrows: &Arrows) -> Option<Bubble> {
     let (rem, node_index) = (layout.area().rem, scene.nodes.iter().position(|node| node.id == callout.node)?);
     let node_layout = layout.nodes.get(node_index).filter(|_| layout.area().width >= PICTURE_WIDTH_MIN_PX)?;
     let (speaker, font_size, taken_areas) =
@@ -84,15 +103,21 @@ pub fn place_bubble(callout: &Callout, scene: &Scene, layout: &SceneLayout, arro
         let tail_parts = [0.3, 0.5, 0.7].map(|fraction| Rect::square(interpolate(root, tip, fraction), 2.0));
         let (half_width, half_height) = rect.half_size;
         let covers = |area: &Rect| area.overlaps(&rect) || tail_parts.iter().any(|part| area.overlaps(part));
-        layout.is_between_nodes(rect)
-            && 2.0 * half_width < layout.area().width - rem
-            && rect.distance(speaker.centre) >= speaker.measures.outer_radius
-            && !taken_areas.iter().any(covers)
-            && !layout.is_on_wall(scene, rect)
-            && layout.partition_lines.crossings(root, tip).next().is_none()
-            && !arrows.touch(Rect { half_size: (half_width + ARROW_GAP, half_height + ARROW_GAP), ..rect })
+        let avoids_nodes_and_walls = || {
+            layout.is_between_nodes(rect)
+                && 2.0 * half_width < layout.area().width - rem
+                && !taken_areas.iter().any(covers)
+                && !layout.is_on_wall(scene, rect)
+                && layout.partition_lines.crossings(root, tip).next().is_none()
+        };
+        let avoids_arrows =
+            || !arrows.touch(Rect { half_size: (half_width + ARROW_GAP, half_height + ARROW_GAP), ..rect });
+        rect.distance(speaker.centre) >= speaker.measures.outer_radius
+            && (fit == Fit::HeadingOverAnything || avoids_nodes_and_walls())
+            && (fit >= Fit::HeadingOverArrows || avoids_arrows())
     };
-    let wrappings = wrappings(callout);
+    let reason = (fit == Fit::Whole).then(|| callout.explanation());
+    let wrappings = wrappings(&callout.heading(), reason.as_deref());
     let first_fit = |place_for: &dyn Fn(Point) -> Option<Rect>| {
         wrappings.iter().rev().find_map(|(heading, reason)| {
             let text_width = heading.iter().chain(reason).map(|line| line_width(line)).fold(0.0, f64::max);

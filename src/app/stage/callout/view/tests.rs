@@ -1,7 +1,7 @@
 //! Checks the place of a callout for every pair of nodes, on the areas that the page gives the cluster view.
 
 use super::content::Callout;
-use super::placement::{Bubble, LINES_MAX, place_bubble};
+use super::placement::{Bubble, LINES_MAX, place_bubble, place_whole_bubble};
 use crate::app::stage::cluster::view::arrows::{Arrow, Arrows, MessageDetails};
 use crate::app::stage::cluster::view::badges::badges;
 use crate::app::stage::cluster::view::layout::SceneLayout;
@@ -33,7 +33,7 @@ fn vote(nodes: u8, candidate: ReplicaId, voter: ReplicaId) -> Session {
 }
 
 #[test]
-fn a_callout_covers_no_node_arrow_label_or_ballot_and_fits_in_a_sandbox_with_up_to_five_nodes() {
+fn a_callout_is_always_a_bubble_except_on_a_phone_and_a_whole_one_covers_nothing() {
     let pairs = |nodes: u8| {
         (0..nodes).flat_map(move |voter| (1..nodes).map(move |step| (nodes, voter, (voter + step) % nodes)))
     };
@@ -75,9 +75,17 @@ fn a_callout_covers_no_node_arrow_label_or_ballot_and_fits_in_a_sandbox_with_up_
                     && scene_layout.nodes.iter().flat_map(|node| &node.notes).all(|(_, note)| !note.overlaps(&rect))
                     && layout.arrows.iter().all(|arrow| is_visible(arrow))
             };
-            let bubble = place_bubble(callout, &scene, &scene_layout, &layout);
-            left_out += usize::from(bubble.is_none() && area == AREAS[0] && *callout == usual && nodes <= 5);
-            if !bubble.is_none_or(is_clear) {
+            let whole_bubble = place_whole_bubble(callout, &scene, &scene_layout, &layout);
+            left_out += usize::from(whole_bubble.is_none() && area == AREAS[0] && *callout == usual && nodes <= 5);
+            let is_right = match place_bubble(callout, &scene, &scene_layout, &layout) {
+                None => area == AREAS[3],
+                Some(bubble) if whole_bubble.is_some() || area == AREAS[0] && nodes <= 5 => is_clear(bubble),
+                // In a crowded picture, the heading alone may lie on an arrow, but hides no node.
+                Some(Bubble { rect, .. }) => {
+                    scene_layout.positions.iter().all(|position| rect.distance(position.centre) > position.radius)
+                }
+            };
+            if !is_right {
                 faults.push(format!("{nodes} nodes, {voter} to {candidate}, width {width}: {}", callout.result));
             }
         }
@@ -87,7 +95,7 @@ fn a_callout_covers_no_node_arrow_label_or_ballot_and_fits_in_a_sandbox_with_up_
 }
 
 #[test]
-fn a_callout_covers_no_partition_and_no_blocked_link() {
+fn a_whole_callout_covers_no_partition_and_no_blocked_link() {
     let mut bubble_count = 0;
     for (voter, other) in (0..5).flat_map(|voter| (0..5).map(move |other| (ReplicaId(voter), ReplicaId(other)))) {
         let session = vote(5, ReplicaId((voter.0 + 1) % 5), voter);
@@ -101,7 +109,7 @@ fn a_callout_covers_no_partition_and_no_blocked_link() {
             let layout = SceneLayout::new(scene, &StageArea { width, height, rem, has_client: true }, &[]);
             let arrows =
                 Arrows::new(scene, &layout, &MessageDetails::default(), session.playhead_us(), &Arrows::default());
-            let Some(Bubble { rect, .. }) = place_bubble(&callout, scene, &layout, &arrows) else { continue };
+            let Some(Bubble { rect, .. }) = place_whole_bubble(&callout, scene, &layout, &arrows) else { continue };
             bubble_count += 1;
             let case = format!("node {voter} speaks, node {other} is cut off, width {width}");
             assert!(!layout.partition_lines.touch(rect), "{case}");

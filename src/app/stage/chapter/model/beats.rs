@@ -79,7 +79,7 @@ pub fn with_beats(mut card: Card, passage: Passage<'_>, run: RunContext<'_>) -> 
     }
     let has_previous = passage.is_answer || passage.index > 0 || course.chapter_index() > 0;
     if has_previous && card.buttons.iter().all(|button| button.style != ButtonStyle::Back) {
-        let text = label!("navigation-previous");
+        let text = label!("control-back");
         card.buttons.push(Button { style: ButtonStyle::Back, text, effect: Effect::Lesson(LessonMsg::Back) });
     }
     Card { text: Sentence::default(), beat: beat_text(passage, course, session), ..card }

@@ -94,7 +94,9 @@ pub fn card(run: RunContext<'_>, narration: &Narration) -> Option<Card> {
 
 /// The line above the narration: the run's title, or the feedback on the question in its link.
 pub fn title(run: RunContext<'_>, session: &Session) -> String {
-    let Some(question) = run.asked_question() else { return plain(&session.base().title, LINE_CHARS_MAX) };
+    let Some(question) = run.asked_question().filter(|_| !run.has_note()) else {
+        return plain(&session.base().title, LINE_CHARS_MAX);
+    };
     let choice_text = |index: usize| question.choices.get(index).map(|text| plain(text, LINE_CHARS_MAX));
     let chosen_text = run.lesson_player.answer().and_then(choice_text);
     let is_answer_revealed = chosen_text.is_some() || session.begun() > question.position;
@@ -153,8 +155,8 @@ fn scenario_chapter_card(run: RunContext<'_>, session: &Session, narration: &Nar
         Some(Button { style, text, effect: Effect::Playback(run.adjacent_chapter_msg(is_next)?) })
     };
     let buttons = [
-        chapter_button(true, ButtonStyle::Primary, label!("navigation-next-chapter")),
-        chapter_button(false, ButtonStyle::Back, label!("navigation-previous")),
+        chapter_button(true, ButtonStyle::Primary, label!("page-continue")),
+        chapter_button(false, ButtonStyle::Back, label!("control-back")),
     ];
     Some(Card {
         title: title(run, session),
@@ -233,6 +235,7 @@ impl LessonChapter<'_> {
                 None => course.is_about_nodes().then(|| label!("lessons-select-that-node")),
             },
             choices: if awaits_answer || course.stage() != Stage::Told { self.choices() } else { Vec::new() },
+            correct_order: self.correct_order(),
             has_long_choices: course.is_at_follow_up(),
             buttons: self.buttons(next_lesson.is_some()),
             next_lesson,
@@ -503,6 +506,11 @@ impl LessonChapter<'_> {
         unplaced_choices.map(|(index, text)| choice((StudentResponse::Choice(index), text))).collect()
     }
 
+    fn correct_order(&self) -> Vec<String> {
+        let ordering = self.course.ordering().filter(|_| !self.course.is_open()).unwrap_or_default();
+        ordering.placed.into_iter().map(|index| self.course.words().choices[index].clone()).collect()
+    }
+
     /// The button that continues the lesson, followed by those that undo, retry and go back, where they apply.
     fn buttons(&self, has_next_lesson: bool) -> Vec<Button> {
         let (course, (chapter_index, chapter_count)) = (self.course, self.course.place());
@@ -517,17 +525,15 @@ impl LessonChapter<'_> {
             let reveal_msg = LessonMsg::Guess(StudentResponse::ShowMe);
             Some(button(ButtonStyle::Secondary, label!("lessons-just-show-me"), reveal_msg))
         } else if course.is_open() && chapter_index + 1 < chapter_count {
-            next_button(ButtonStyle::Secondary, label!("navigation-next-chapter"))
+            next_button(ButtonStyle::Secondary, label!("page-continue"))
         } else if has_next_lesson || course.is_open() {
             next_button(ButtonStyle::Secondary, label!("lessons-explore"))
         } else if course.precedes_challenge() {
             next_button(ButtonStyle::Primary, label!("challenge-start"))
-        } else if !course.words().button.is_empty() {
-            next_button(ButtonStyle::Primary, course.words().button.clone())
         } else if chapter_index + 1 == chapter_count && !course.precedes_follow_up() {
             next_button(ButtonStyle::Primary, label!("lessons-explore"))
         } else {
-            next_button(ButtonStyle::Primary, label!("navigation-next-chapter"))
+            next_button(ButtonStyle::Primary, label!("page-continue"))
         };
         let undo_button = Button::new(ButtonStyle::Secondary, label!("page-undo"), Effect::Branches(BranchMsg::Undo));
         // Actions from before a reload cannot be undone, so offer to start again. A failed challenge already does.
@@ -536,7 +542,7 @@ impl LessonChapter<'_> {
             && course.attempt().is_none_or(|attempt| attempt.failure().is_none());
         let retry_button =
             Button::new(ButtonStyle::Secondary, label!("challenge-retry"), Effect::Challenge(ChallengeMsg::Retry));
-        let back_button = button(ButtonStyle::Back, label!("navigation-previous"), LessonMsg::Back);
+        let back_button = button(ButtonStyle::Back, label!("control-back"), LessonMsg::Back);
         let can_undo = self.has_tried && self.session.to_undo().is_some();
         let can_go_back = chapter_index > 0 || course.is_at_follow_up() || course.stage() != Stage::Told;
         let buttons = [

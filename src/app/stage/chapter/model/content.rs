@@ -49,6 +49,8 @@ pub struct Card {
     /// Tells the student what to select in the picture, if a selection answers the question.
     pub instruction: Option<String>,
     pub choices: Vec<Choice>,
+    /// The choices in their correct order, once a question that asks for it is closed.
+    pub correct_order: Vec<String>,
     /// Whether the choices are sentences, which need a row each.
     pub has_long_choices: bool,
     /// The settings among which a [challenge](crate::lesson::challenge::Challenge) lets the student choose: the label,

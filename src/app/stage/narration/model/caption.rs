@@ -1,4 +1,5 @@
-//! A *caption* takes the place of the headline: the sender's note, or the names of two runs side by side.
+//! A *caption* takes the place of the headline: the sender's note, the summary of a routine write in a replay, or the
+//! names of two runs side by side.
 
 use crate::app::stage::run::model::context::RunContext;
 use crate::label;
@@ -21,6 +22,9 @@ pub fn caption(run: RunContext<'_>) -> Option<Caption> {
     let run_names = run.compared_run.zip(run.session).and_then(|(compared_run, session)| compared_run.names(session));
     if let Some(note) = run.shown_note() {
         return Some(Caption { text: note_text(note), is_note: true, has_headline: run_names.is_none() });
+    }
+    if let Some(text) = run.playback.write_caption() {
+        return Some(Caption { text: text.to_owned(), is_note: false, has_headline: false });
     }
     // The answer to a question keeps its headline.
     let [first, second] = run_names.filter(|_| !run.is_at_question_ending())?;

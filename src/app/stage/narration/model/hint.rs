@@ -64,7 +64,8 @@ fn usage(run: RunContext<'_>, controls: Controls, followed: FollowedHints) -> Op
 }
 
 pub fn hint(run: RunContext<'_>, controls: Controls, followed: FollowedHints) -> Option<Hint> {
-    if !controls.has_narration_buttons {
+    // Most hints name a button that the reader of a link does not have.
+    if !controls.has_narration_buttons || run.is_for_reader() {
         return None;
     }
     advice(run.session?).map(Hint::Advice).or_else(|| usage(run, controls, followed).map(Hint::Usage))

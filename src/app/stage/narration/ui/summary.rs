@@ -14,6 +14,7 @@ use crate::app::stage::run::model::branch_message::BranchMsg;
 use crate::app::stage::run::model::controls::Controls;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::lesson_player::LessonMsg;
+use crate::app::stage::run::model::view_state::ViewMsg;
 use crate::app::stage::run::ui::PanelContext;
 use crate::app::stage::saved_runs::model::current::RunsMsg;
 use crate::label;
@@ -65,6 +66,8 @@ pub struct NarrationPanelProps {
     pub results: Vec<String>,
     /// Whether the page shows only that question and its answer, without the playback controls.
     pub withholds_controls: bool,
+    /// Whether the page is arranged for the reader of a link, who can ask for the tools.
+    pub is_for_reader: bool,
     pub hint: Option<Hint>,
     pub has_paused_lesson: bool,
     /// The label of the *Undo* button, if there is an edit to undo.
@@ -177,19 +180,24 @@ pub fn NarrationPanel(props: &NarrationPanelProps) -> Html {
                     </Button>
                 }
                 if props.has_result_ahead {
-                    <Button onclick={on_effect.reform(|_| Effect::Lesson(LessonMsg::Answer(None)))}>
+                    <Button class="see-result" onclick={on_effect.reform(|_| Effect::Lesson(LessonMsg::Answer(None)))}>
                         { label!("lessons-see-what-happens") }
                     </Button>
                 }
                 if let Some(text) = &props.return_label {
                     <Button onclick={on_effect.reform(|_| Effect::BackToQuestion)}>{ text.clone() }</Button>
                 }
-                if props.is_at_answer || props.withholds_controls {
+                if props.withholds_controls || props.is_at_answer && !props.is_for_reader {
                     <Button
                         class="play-pause"
                         onclick={on_effect.reform(|_| Effect::Playback(PlaybackMsg::PlayPause))}
                     >
                         { if *is_playing { label!("page-pause") } else { label!("page-continue") } }
+                    </Button>
+                }
+                if props.is_for_reader && !props.withholds_controls {
+                    <Button class="open-tools" onclick={on_effect.reform(|_| Effect::View(ViewMsg::OpenTools))}>
+                        { label!("page-open-in-sandbox") }
                     </Button>
                 }
                 if props.is_live_note {
@@ -237,7 +245,7 @@ pub fn panel(
     on_why: &Callback<()>,
 ) -> Html {
     let has_buttons = controls.has_narration_buttons;
-    let undo_label = run.to_undo().filter(|_| has_buttons).map(|edit| match edit {
+    let undo_label = run.fresh_edit().filter(|_| has_buttons).map(|edit| match edit {
         // *Write* ends with the timer of a KRaft leader's batch.
         Edit::Act(Command::RunNow { event: EventName::Timer { timer, .. } }) if timer.kind == TimerKind::Linger => {
             label!("page-undo")
@@ -275,6 +283,7 @@ pub fn panel(
             {is_at_answer}
             results={if is_at_answer { answered_results(run) } else { Vec::new() }}
             withholds_controls={run.withholds_controls()}
+            is_for_reader={run.is_for_reader()}
             has_original_run={has_buttons && run.toolbar.option_change.as_ref().is_some_and(|change| !change.is_linked)}
             on_effect={on_effect.clone()}
             on_sentence={on_sentence.clone()}

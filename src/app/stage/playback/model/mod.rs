@@ -10,6 +10,7 @@ pub mod player;
 pub mod recorded;
 pub mod repeats;
 pub mod round;
+mod routine_write;
 mod skip;
 pub mod speed;
 mod stepping;

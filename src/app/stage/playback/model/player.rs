@@ -156,6 +156,8 @@ pub struct PlaybackState {
     /// Whether every event on the way to a position must be seen.
     pub(crate) forbids_fast_forward: bool,
     last_skip: Option<Skip>,
+    /// The position at which that skip has stopped.
+    skip_end: Option<u64>,
     /// Set if the run is seen through one node. Steps and pauses are then limited to the events of that node.
     pub(crate) viewer: Option<ReplicaId>,
     /// The pauses in which the user reads a node's speech bubble.
@@ -319,11 +321,22 @@ impl PlaybackState {
     }
 
     /// Pauses long enough to read the headline on screen, if it is a new one.
-    pub(crate) fn rest_at_headline(&mut self, headline: String) {
-        if let Some(watching) = self.watching.as_mut().filter(|watching| watching.headline != headline) {
-            self.pause_left_ms = self.pause_left_ms.max(reading_ms(&headline));
-            watching.headline = headline;
+    pub(crate) fn rest_at_headline(&mut self, session: &Session, side_headlines: Option<String>) {
+        if let Some(headline) =
+            self.watching.as_mut().and_then(|watching| watching.new_headline(session, side_headlines))
+        {
+            self.pause_left_ms = self.pause_left_ms.max(reading_ms(headline));
         }
+    }
+
+    /// The caption of the [routine write](super::routine_write) that is being watched.
+    pub(crate) fn write_caption(&self) -> Option<&str> {
+        self.watching.as_ref().filter(|_| self.rests_at_headlines())?.write_caption()
+    }
+
+    /// Whether a skip has stopped at this position.
+    pub(crate) fn is_after_skip(&self, position: u64) -> bool {
+        self.skip_end == Some(position)
     }
 
     pub(crate) fn travelling_wave(&self) -> TravellingWave {
@@ -579,6 +592,7 @@ impl PlaybackState {
         }
         let failure = skip.run_frame(session).break_value()?;
         self.stop();
+        self.skip_end = failure.is_none().then(|| session.position());
         failure
     }
 

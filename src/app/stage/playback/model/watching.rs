@@ -3,7 +3,11 @@
 
 use super::moment::ExactMoment;
 use super::recorded::actions_ahead;
+use super::routine_write::RoutineWrite;
+use crate::cause::Topic;
+use crate::label;
 use crate::milestone::Milestone;
+use crate::report::narration::headline::headline;
 use crate::session::Session;
 use std::mem::{Discriminant, discriminant};
 
@@ -50,7 +54,10 @@ pub(super) struct Watching {
     /// Where it ends. Pausing on the way does not change that.
     pub moment: ExactMoment,
     /// The headline on screen.
-    pub headline: String,
+    headline: String,
+    /// Whether that is the caption of `routine_write`.
+    has_write_caption: bool,
+    routine_write: Option<RoutineWrite>,
     pub is_hurrying: bool,
     /// The position from which it plays at the normal speed again.
     slow_position: u64,
@@ -65,11 +72,35 @@ impl Watching {
         Self {
             moment,
             headline: String::new(),
+            has_write_caption: false,
+            routine_write: None,
             is_hurrying: false,
             slow_position: 0,
             quiet_ms: 0.0,
             seen_kinds: Vec::new(),
         }
+    }
+
+    /// The caption that replaces the headlines of a routine write.
+    pub fn write_caption(&self) -> Option<&str> {
+        self.has_write_caption.then_some(&self.headline)
+    }
+
+    /// Takes note of the headline on screen, and returns it if it is a new one. `side_headlines` are those of a
+    /// comparison.
+    pub fn new_headline(&mut self, session: &Session, side_headlines: Option<String>) -> Option<&str> {
+        self.routine_write.take_if(|write| session.position() > write.end);
+        if self.routine_write.is_none() && side_headlines.is_none() {
+            self.routine_write = RoutineWrite::begun(session, self.moment.position);
+        }
+        let statement = headline(session);
+        let is_about_write = matches!(statement.focus.topic, Topic::Request | Topic::Uncommitted | Topic::Commit);
+        let write = self.routine_write.as_ref().filter(|_| is_about_write);
+        let caption = write.map(|write| label!("watch-routine-write", write = write.name.clone()));
+        self.has_write_caption = caption.is_some();
+        let text = side_headlines.or(caption).unwrap_or_else(|| statement.text.plain(session.names()));
+        let previous_text = std::mem::replace(&mut self.headline, text);
+        (previous_text != self.headline).then_some(&self.headline)
     }
 
     fn is_news(&self, milestone: &Milestone) -> bool {

@@ -62,6 +62,16 @@ impl<'a> RunContext<'a> {
         if session.is_last_edit_ahead() { session.last_past_act().map(|(edit, _)| edit) } else { session.to_undo() }
     }
 
+    /// That edit, while nothing has happened since it. Only then does the narration offer *Undo*.
+    pub(crate) fn fresh_edit(self) -> Option<&'a Edit> {
+        let (session, edit) = self.session.zip(self.to_undo())?;
+        let is_fresh = match edit {
+            Edit::Act(_) => session.past_actions().last().is_some_and(|action| action.step + 1 == session.begun()),
+            _ => session.undo_position() == Some(session.position()) || self.playback.is_after_skip(session.position()),
+        };
+        is_fresh.then_some(edit)
+    }
+
     /// The settings of the current run, without its actions.
     pub(crate) fn run_at_start(&self) -> Run {
         let run = self.session.map_or_else(Run::newcomer, |session| session.base().clone());

@@ -10,6 +10,8 @@ pub struct Controls {
     pub has_view_switches: bool,
     /// The switch between a node's view and the whole cluster, which replaces the toolbar.
     pub reveal_switch: Option<Viewpoint>,
+    /// Whether the footer has the speed, the clock, the branches and the menu beside *Step*.
+    pub has_playback_options: bool,
     /// Whether the narration offers to start, explain, undo and replay the run, and to deliver a message.
     pub has_narration_buttons: bool,
     /// Whether the footer has *Deliver all* and *Drop all*.
@@ -26,7 +28,7 @@ pub struct Controls {
     /// of the footer.
     pub hides_footer: bool,
     /// Whether this is an [election by hand](crate::app::stage::election), in which selecting a node or an arrow acts
-    /// on it at once. Its own buttons then replace the toolbar.
+    /// on it at once. It has no toolbar, and two buttons replace the playback controls.
     pub is_by_hand: bool,
 }
 

@@ -21,6 +21,7 @@ pub mod passage;
 pub mod possible_actions;
 pub mod protocol_view;
 pub mod question;
+pub mod reader;
 pub mod references;
 mod result;
 pub mod rhythm;

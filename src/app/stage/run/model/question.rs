@@ -124,12 +124,14 @@ impl<'a> RunContext<'a> {
     }
 
     /// Whether the toolbar and the playback controls are hidden, so that the question and its answer have the screen.
-    /// They appear when the user continues past the answer, or stops anywhere else.
+    /// They appear when the user continues past the answer, or stops anywhere else. A [reader](super::reader) gets
+    /// the playback controls with the answer.
     pub(crate) fn withholds_controls(&self) -> bool {
         let is_on_the_way = self.playback.is_active() && self.question_ending_ahead().is_some();
+        let has_screen_for_answer = self.is_at_question_ending() && !self.is_for_reader();
         self.view_state.question_ending.is_some_and(|ending| !ending.is_exploring)
             && self.is_asking()
-            && (self.shown_question().is_some() || is_on_the_way || self.is_at_question_ending())
+            && (self.shown_question().is_some() || is_on_the_way || has_screen_for_answer)
     }
 
     pub(crate) fn can_return_to_question(&self) -> bool {

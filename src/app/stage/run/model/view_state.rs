@@ -67,6 +67,8 @@ pub enum ViewMsg {
     Explain(GlossaryTerm),
     /// Explains why no leader can be elected.
     AskWhy,
+    /// Gives the reader of a link the tools of the sandbox.
+    OpenTools,
 }
 
 /// The state of *See as this node*, which limits the screen to what one node knows.
@@ -82,6 +84,17 @@ impl Viewpoint {
     pub const fn of(node: ReplicaId) -> Self {
         Self { node, is_revealed: false }
     }
+}
+
+/// Whether a run from a link has the sandbox's tools, which its [reader](super::reader) does not need.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Tools {
+    #[default]
+    Shown,
+    /// They are hidden if the link has a note or a question.
+    Hidden,
+    /// The reader has asked for them. The URL then names the view, so that a reload keeps them.
+    Requested,
 }
 
 /// The view state. It never affects the run.
@@ -126,6 +139,7 @@ pub struct ViewState {
     /// A shared link can ask a question about its run. This is where playback stops after the user has answered.
     pub(crate) question_ending: Option<Ending>,
     pub(crate) live_question: Option<LiveQuestion>,
+    pub(crate) tools: Tools,
     /// The node that *Disks* is about; `None` for all nodes.
     pub(crate) disk_node: Option<ReplicaId>,
     overlay: Overlay,
@@ -230,6 +244,12 @@ impl ViewState {
         match msg {
             ViewMsg::Select(selected) => self.select(if self.selected == selected { None } else { selected }),
             ViewMsg::AskWhy => self.asks_why = true,
+            ViewMsg::OpenTools => {
+                self.tools = Tools::Requested;
+                if let Some(ending) = &mut self.question_ending {
+                    ending.is_exploring = true;
+                }
+            }
             ViewMsg::ToggleProtocolView => {
                 self.deselect();
                 self.is_protocol_view = !self.is_protocol_view;

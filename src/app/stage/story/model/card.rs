@@ -69,7 +69,7 @@ pub fn story_card(run: RunContext<'_>) -> Option<Card> {
     let is_first_sentence = chapter_index == 0 && run.lesson_player.passage().is_some_and(|passage| passage.index == 0);
     if !is_first_sentence && card.buttons.iter().all(|button| !matches!(button.effect, Effect::Lesson(LessonMsg::Back)))
     {
-        card.buttons.push(button(ButtonStyle::Back, "navigation-previous", Effect::Lesson(LessonMsg::Back)));
+        card.buttons.push(button(ButtonStyle::Back, "control-back", Effect::Lesson(LessonMsg::Back)));
     }
     let (story, is_walkthrough) = (story_place.story, course.walkthrough().is_some());
     // The card links to the parts of the story, unless the story is included in a walkthrough, which has its own steps.
@@ -151,9 +151,11 @@ impl StoryChapter<'_> {
             Activity::Rematch(_) => {
                 Some(Button { effect: Effect::GoToChapter(chapter_index + 1), ..continue_button() })
             }
-            _ if story.is_tour() && next_lesson.is_some() => {
-                Some(Button { style: ButtonStyle::Secondary, text: label!("election-sandbox"), ..continue_button() })
-            }
+            _ if story.is_tour() && next_lesson.is_some() => Some(Button {
+                style: ButtonStyle::Secondary,
+                text: label!("page-open-in-sandbox"),
+                ..continue_button()
+            }),
             _ => (!course.is_open() && next_lesson.is_none()).then(continue_button),
         };
         let choice = |(response, text): (StudentResponse, &String)| Choice {

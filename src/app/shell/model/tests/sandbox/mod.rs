@@ -9,6 +9,7 @@ mod notes;
 mod obstacles;
 mod options;
 mod paper;
+mod reader;
 mod reasons;
 mod repeating;
 mod requests;

@@ -2,7 +2,7 @@
 
 use super::*;
 use crate::app::stage::saved_runs::model::current::RunsMsg;
-use crate::session::Edit;
+use crate::session::{Condition, Edit, Jump};
 use crate::sim::Command;
 
 #[test]
@@ -33,4 +33,27 @@ fn going_back_passes_over_clusters_that_were_never_used() {
     }
     sandbox.visit.send(Effect::Runs(RunsMsg::Back));
     assert_eq!(sandbox.session().run(), run);
+}
+
+#[test]
+fn undo_is_offered_only_directly_after_its_move() {
+    let is_offered = |sandbox: &Sandbox| sandbox.visit.page.context().fresh_edit().is_some();
+    for family in Family::ALL {
+        let mut sandbox = Sandbox::elected(family);
+        for clicks in ["Write", "Deliver all", "Crash, 1"] {
+            sandbox.click(clicks);
+            assert!(is_offered(&sandbox), "{clicks}");
+        }
+        let after_crash = sandbox.session().position();
+        sandbox.click("Step");
+        assert!(!is_offered(&sandbox));
+        sandbox.go_to(after_crash);
+        assert!(is_offered(&sandbox));
+
+        sandbox.visit.send(Effect::Playback(PlaybackMsg::Until(Condition::Next(Jump::Election))));
+        sandbox.watch();
+        assert!(is_offered(&sandbox), "a skip can be undone too");
+        sandbox.click("Step");
+        assert!(!is_offered(&sandbox));
+    }
 }

@@ -6,6 +6,7 @@ use crate::app::stage::run::model::lesson_player::LessonMsg;
 use crate::app::stage::run::model::view_state::ViewMsg;
 use crate::lesson::walkthrough::{Step, Walkthrough};
 use crate::milestone::Milestone;
+use crate::report::entry_names::write_text;
 use crate::scenario::Chapter;
 use crate::seeds::seeds;
 use std::collections::{BTreeMap, BTreeSet};
@@ -153,7 +154,8 @@ fn watched_headlines(run: &Run) -> Vec<(String, u64, u32)> {
     recipient.visit.send(Effect::WatchFromStart);
     let mut shown: Vec<(String, u64, u32)> = Vec::new();
     while recipient.visit.page.is_moving() {
-        let (headline, position) = (recipient.headline(), recipient.session().position());
+        let caption = recipient.visit.page.source().caption().map(|caption| caption.text);
+        let (headline, position) = (caption.unwrap_or_else(|| recipient.headline()), recipient.session().position());
         match shown.last_mut() {
             Some((text, last_position, duration_ms)) if *text == headline => {
                 (*last_position, *duration_ms) = (position, *duration_ms + FRAME_MS);
@@ -210,4 +212,48 @@ fn watching_hurries_through_failed_elections_but_not_past_the_deciding_one() {
             .any(|(text, position, duration_ms)| text.contains(words) && *position > 100 && *duration_ms >= 1_400)
     };
     assert!(is_seen("is a candidate") && is_seen("leader."), "{shown:?}");
+}
+
+#[test]
+fn a_routine_write_gets_one_caption_but_the_last_write_and_a_lost_one_keep_their_headlines() {
+    for family in Family::ALL {
+        let mut author = Sandbox::elected(family);
+        author.click("Write, Deliver all, Crash, 5, Write, Deliver all, Write, Drop all, Crash, 1");
+        author.click("Step, Step, Restart, 5, Force timeout, 2, Deliver all");
+        let shown = watched_headlines(&author.session().run());
+        let texts_about =
+            |write| Vec::from_iter(shown.iter().map(|(text, ..)| text).filter(|text| text.contains(write)));
+        assert_eq!(texts_about("x = 1"), ["The cluster commits x = 1."], "{shown:#?}");
+        assert_eq!(texts_about("x = 2"), ["The cluster commits x = 2."], "{shown:#?}");
+        assert!(!texts_about("x = 3").is_empty() && texts_about("commits x = 3").is_empty(), "{shown:#?}");
+
+        let mut author = Sandbox::elected(family);
+        author.click("Write, Deliver all");
+        let shown = watched_headlines(&author.session().run());
+        assert!(shown.iter().all(|(text, ..)| !text.starts_with("The cluster commits")), "{shown:#?}");
+    }
+}
+
+#[test]
+fn a_write_that_is_captioned_as_committed_is_committed_before_the_next_move() {
+    let mut caption_count = 0;
+    for seed in seeds(60) {
+        let random = &mut Random::new(seed);
+        let mut author = Sandbox::elected(random.pick(&Family::ALL));
+        for _ in 0..6 {
+            author.click_at_random(random);
+            author.click(random.pick(&["Deliver all", "Cancel"]));
+        }
+        for (text, last_position, _) in watched_headlines(&author.session().run()) {
+            let Some(write) = text.strip_prefix("The cluster commits ") else { continue };
+            let mut actions = author.session().actions().iter().filter(|action| action.step >= last_position);
+            let next_move = actions.find(|action| crate::moves::starts_something(action.command)).unwrap();
+            let sim = author.session().after_step(next_move.step).unwrap();
+            let log = sim.committed_log();
+            let mut committed = (0..log.end_offset()).filter_map(|offset| write_text(log.get(offset)?.payload));
+            assert!(committed.any(|name| format!("{name}.") == write), "seed {seed}: {text}");
+            caption_count += 1;
+        }
+    }
+    assert!(caption_count > 0);
 }

@@ -23,6 +23,7 @@ use super::context::RunContext;
 use super::lesson_player::LessonPlayer;
 use super::protocol_view::{Pane, ProtocolMsg, ProtocolView};
 use super::toolbar::Toolbar;
+use super::view_state::Tools;
 use super::view_state::ViewState;
 use crate::app::common::model::environment::PageEnvironment;
 use crate::app::stage::playback::model::player::PlaybackState;
@@ -81,7 +82,7 @@ impl RunControl<'_> {
         self.view_state.close();
         *self.compared_run = None;
         *self.schedule_at_us = None;
-        self.view_state.viewpoint = None;
+        (self.view_state.viewpoint, self.view_state.tools) = (None, Tools::Shown);
         *self.toolbar = Toolbar::default();
         self.protocol_view.reset();
         self.lesson_player.pause_for_other_run();

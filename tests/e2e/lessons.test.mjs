@@ -27,7 +27,7 @@ test("a newcomer guesses wrong, crashes the leader, and finds out who leads next
   await skipBeats(page);
   await page.getByRole("heading", { name: "The answer is node 1." }).waitFor();
   await page.getByText("You said node 2. The timer on node 2 is still running.").waitFor();
-  await button(page, "Count the votes").click();
+  await button(page, "Continue").click();
   await skipBeats(page);
   await solid(page).click();
   await page.getByText("Make node 2 the leader.").waitFor();
@@ -35,7 +35,7 @@ test("a newcomer guesses wrong, crashes the leader, and finds out who leads next
   await action(page, /^Release/).click();
   await until(page, "the exercise is solved", async () => await page.getByText("You did it.").count() > 0);
   await pass(page, 350);
-  await button(page, "What does a leader do?").click();
+  await button(page, "Continue").click();
   await skipBeats(page);
   for (const name of ["Continue", "So that a better candidate gets its turn", "Continue"]) {
     await button(page, name).click();
@@ -324,7 +324,7 @@ test("a lesson shows the panel that it refers to, and the next lesson shows its 
 
   const last = await open(browser, `${server.address}?lesson=graceful-shutdown&chapter=3`, options);
   await last.page.locator(".executor .scheduled").getByText("shutdown timeout").waitFor();
-  for (const label of ["Continue", "Run to the deadline", "Start the challenge", "Just show me"]) {
+  for (const label of ["Continue", "Continue", "Start the challenge", "Just show me"]) {
     await until(last.page, label, async () => await button(last.page, label).count() > 0);
     await button(last.page, label).click();
   }

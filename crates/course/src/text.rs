@@ -58,7 +58,6 @@ struct WrittenChapter {
     then: Option<String>,
     /// The rule that concludes the lesson.
     rule: Option<String>,
-    button: Option<String>,
     /// A follow-up question.
     why: Option<Box<Self>>,
     exercise: Option<ChallengeText>,
@@ -166,8 +165,6 @@ pub struct ChapterText {
     #[serde(skip_serializing_if = "Option::is_none")]
     then: Option<String>,
     #[serde(skip_serializing_if = "Option::is_none")]
-    button: Option<String>,
-    #[serde(skip_serializing_if = "Option::is_none")]
     why: Option<Box<Self>>,
     #[serde(skip_serializing_if = "Option::is_none")]
     exercise: Option<ChallengeText>,
@@ -224,7 +221,7 @@ impl Prose {
 
 impl WrittenChapter {
     fn convert(self, language: &Language) -> Result<ChapterText, String> {
-        let Self { says, asks, choices, wrong, shows, mut then, rule, button, why, exercise } = self;
+        let Self { says, asks, choices, wrong, shows, mut then, rule, why, exercise } = self;
         let beats = says.beats().iter().chain(shows.iter().flat_map(Prose::beats));
         let beat_defines_term = beats.map(|sentence| sentence.contains('[')).collect();
         let mut marked_phrases = Vec::new();
@@ -251,7 +248,6 @@ impl WrittenChapter {
             marked: marked_phrases,
             definitions: beat_defines_term,
             then,
-            button,
             why,
             exercise,
         })

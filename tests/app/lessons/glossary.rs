@@ -67,7 +67,6 @@ pub fn reading_order(lesson: &Lesson) -> Vec<String> {
         texts.extend(question(wording, &wording.corrections));
         texts.extend(follow_up.iter().flat_map(|it| question(&it.wording, &it.wording.corrections)));
         texts.extend(exercise.iter().flat_map(|it| question(&it.wording.as_chapter(), &it.wording.hints)));
-        texts.push(wording.button.clone());
     }
     let words = lesson.notes.challenge.clone();
     [

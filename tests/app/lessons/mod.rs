@@ -164,7 +164,7 @@ fn translated(code: &str, all: &[Lesson], english: &[Lesson]) {
         for (Chapter { wording: own, .. }, Chapter { wording: english, .. }) in
             own.chapters.iter().zip(&english.chapters)
         {
-            let has = |it: &ChapterWording| [&it.says, &it.asks, &it.then, &it.button].map(String::is_empty);
+            let has = |it: &ChapterWording| [&it.says, &it.asks, &it.then].map(String::is_empty);
             let is_same = has(own) == has(english) && own.choices.len() == english.choices.len();
             assert!(is_same, "lessons/{code}.json, {name} lacks a text: {}", english.says);
             let fits = text_columns(&own.says) <= 1.25 * text_columns(&english.says).max(60.0);

@@ -18,7 +18,7 @@ fn visible(lesson: &Lesson) -> Vec<&str> {
         .chapters
         .iter()
         .map(|it| &it.wording)
-        .flat_map(|it| [&it.says, &it.asks, &it.then, &it.button].into_iter().chain(&it.choices));
+        .flat_map(|it| [&it.says, &it.asks, &it.then].into_iter().chain(&it.choices));
     chapters.chain([&lesson.title]).map(String::as_str).collect()
 }
 

@@ -18,8 +18,6 @@ pub struct ChapterWording {
     pub corrections: Vec<String>,
     /// The text that follows the answer.
     pub then: String,
-    /// The label of the button that continues the lesson. If it is empty, the label is *Next*.
-    pub button: String,
 }
 
 /// A second question after a chapter's own, which asks for the reason behind the answer.

@@ -74,7 +74,6 @@ pub(super) struct Chapter {
     pub wrong: Vec<String>,
     /// The indexes of the choices, if they are to be put in order.
     pub order: Vec<usize>,
-    pub button: String,
     /// What happens in the run after the question.
     pub shows: String,
     /// The explanation of the answer.

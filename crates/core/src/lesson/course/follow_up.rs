@@ -11,10 +11,7 @@ use crate::lesson::{ChapterWording, Exercise, FollowUp, Notes};
 
 impl Step {
     /// Adds a question about the moment at which this step ends.
-    pub(super) fn add_follow_up(&mut self, FollowUp { mut wording, order }: FollowUp, chapter_beats: &Beats) {
-        // The label of the chapter's button announces the next chapter, so it moves to the follow-up, which now
-        // precedes that.
-        wording.button = std::mem::take(&mut self.wording.button);
+    pub(super) fn add_follow_up(&mut self, FollowUp { wording, order }: FollowUp, chapter_beats: &Beats) {
         let position = self.answer_position.unwrap_or(self.position);
         let prompt = if order.is_empty() { Prompt::authored(&wording.corrections) } else { Prompt::Order(order) };
         let mut follow_up = Self { position, wording, prompt, ..self.clone() };
@@ -39,7 +36,7 @@ impl Step {
     pub(super) fn add_exercise(&mut self, Exercise { challenge, wording }: Exercise, variant_index: usize) {
         self.follow_up = Some(Box::new(Self {
             origin: self.origin.clone(),
-            wording: ChapterWording { button: std::mem::take(&mut self.wording.button), ..wording.as_chapter() },
+            wording: wording.as_chapter(),
             notes: Notes { challenge: wording, outline: self.notes.outline.clone(), ..Notes::default() },
             prompt: Prompt::Challenge(Box::new(Attempt::new(challenge, variant_index))),
             ..Self::default()

@@ -90,11 +90,6 @@ fn included_steps(reference: &walkthrough::Step, lessons: &[Lesson]) -> Vec<Step
     let [first_chapter, last_chapter] = reference.chapters.map_or([1, chapter_count], |range| range.map(usize::from));
     let mut steps: Vec<Step> =
         lesson_steps.into_iter().take(last_chapter).skip(first_chapter.saturating_sub(1)).collect();
-    if let Some(step) = steps.last_mut() {
-        // The button's label announces a chapter that is not included.
-        step.wording.button.clear();
-        step.follow_up.iter_mut().for_each(|follow_up| follow_up.wording.button.clear());
-    }
     steps.extend((last_chapter > chapter_count).then(|| placeholder(Some(first_chapter.max(chapter_count + 1)))));
     steps.into_iter().map(|step| Step { lesson_title: Some(lesson.title.clone()), ..step }).collect()
 }

@@ -3,7 +3,7 @@
 import { test } from "node:test";
 import assert from "node:assert/strict";
 import { axeViolations } from "./axe.mjs";
-import { ask, button, deliverAll, go, headline, menu, pass, ready, until } from "./browser.mjs";
+import { ask, button, deliverAll, headline, menu, pass, ready, until } from "./browser.mjs";
 import { download, dropFile, logs, setUp } from "./visitor.mjs";
 
 const visit = setUp();
@@ -145,8 +145,7 @@ test("a walkthrough is written, reloaded, and played from a link, a file, an emb
 
 test("the walkthrough of Figure 8 shows the logs of the paper", async (t) => {
   const list = await visit(t, "", { real: true });
-  await go(list, "Lessons");
-  await list.locator(".elective summary").getByText("Scenarios").click();
+  await menu(list, "New cluster");
   await list.getByRole("link", { name: "Figure 8 (a)" }).click();
   await list.getByText("(a) S1").waitFor();
   const page = await visit(t, list.url());

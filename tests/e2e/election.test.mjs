@@ -34,7 +34,7 @@ test("an election is contested with the mouse, undone, shared, and finished by t
   await mouse.select(button(page, "Step through an election"), node(page, 2), node(page, 4));
   await deliver(page, mouse, [2, 1], [4, 3], [2, 5]);
   assert.equal(await headline(page), "Node 2 can still win, but node 4 cannot.");
-  await mouse.select(button(page, "Undo"), button(page, "Share"), button(page, "Copy link"));
+  await mouse.select(button(page, "Back"), button(page, "Share"), button(page, "Copy link"));
 
   const friend = await visit(t, await page.evaluate(() => navigator.clipboard.readText()), { ...DEVICES.phone, lessons: true });
   assert.equal(await headline(friend), "Nodes 2 and 4 can still win. Each needs 3 votes.");
@@ -77,7 +77,7 @@ test("a broad finger delivers each arrow of three rivals at its head, beside nod
       await devtools.send("Input.dispatchTouchEvent", { type: "touchEnd", touchPoints: [] });
       await pass(page, DELIVERY_MS);
       assert.match(await currentStep(page), new RegExp(`^Node ${to} (voted for|said no to) node ${from}$`));
-      await pointer.select(button(page, "Undo"));
+      await pointer.select(button(page, "Back"));
       await pass(page, DELIVERY_MS);
     }
   }
@@ -94,7 +94,7 @@ test("the keyboard completes an election without losing the focus, and axe finds
   }
   assert.equal(await headline(page), "Node 3 is the leader of term 1.");
   await page.keyboard.press("Control+z");
-  await page.getByRole("heading", { name: /^Node 3 can win/ }).waitFor();
+  await page.getByRole("heading", { name: /^Node 3 has 1 of the 3 votes/ }).waitFor();
   await page.locator(".past-steps [aria-current]").press("ArrowDown");
   await page.keyboard.press("Enter");
   await page.locator(".past-steps [aria-current]", { hasText: "Node 3 got node 5’s vote" }).waitFor();

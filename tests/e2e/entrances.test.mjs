@@ -95,7 +95,7 @@ test("an election goes from the sandbox, through a question, to its answer in an
   const { page, done } = await open(browser, link, { lessons: true });
   assert.deepEqual([await headline(page), await page.title()], ["Who wins?", "Who wins? · Raftwerk"]);
   await button(page, "See what happens").click();
-  await until(page, "the answer", () => button(page, "Continue").isVisible());
+  await until(page, "the answer", () => button(page, "Open in sandbox").isVisible());
   const answer = await moment(page);
   await pass(page, 5_000);
   assert.deepEqual([await headline(page), await moment(page), new URL(page.url()).hash], ["Node 4 won term 1.", answer, `#${answer}`]);

@@ -60,7 +60,7 @@ test("the keyboard alone follows the tour, steps through an election, shares it 
   assert.deepEqual(heard.map((it) => it.replaceAll("\u00a0", " ")).filter((it) => sentences.includes(it)), sentences);
 
   await select(link("Step through an election"), ".by-hand h1", /^When a node times out.*\nSelect .*$/);
-  await select(node(page, 3), "[data-node='3']", /^Node 3 can win.*\n.*\nSelect an arrow.*\nNode 3: “I’ve timed out.*$/);
+  await select(node(page, 3), "[data-node='3']", /^Node 3 has 1 of the 3 votes.*\n.*\nSelect an arrow.*\nNode 3: “I’ve timed out.*$/);
   await select(button(page, /from Node 3 to Node 5/), ".message.answer", /^.*\nSelect an arrow to deliver its message\.\nNode 5: “Node 3 gets my vote.*$/);
   // The instruction stays the same, and is not repeated.
   await press(page, "Enter", ".message.ask", /^(?!.*Select).*\nNode 3: “I haven’t won yet.*$/);

@@ -18,7 +18,6 @@ const KNOWN_FAULTS = {
   "what-a-node-knows en": PAIRED_RUNS,
   "what-a-node-knows zh": PAIRED_RUNS,
   "repair simple page zh": TWO_DECISIONS,
-  "repair protocol page zh": TWO_DECISIONS,
 };
 
 export function assertLayout(name, faults) {

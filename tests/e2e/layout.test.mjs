@@ -58,12 +58,11 @@ function selectors(words, isAnswered) {
 
 const figures = new Map();
 
-/** The fragment of a walkthrough in the list of lessons, which carries its text. */
+/** The fragment of a walkthrough in the list of scenarios, which carries its text. */
 async function figure(t, name, lang) {
   if (!figures.has(name + lang)) {
     const list = await visit(t, `?lang=${lang}`);
-    await list.locator(".places button").first().click();
-    await list.locator(".elective summary").last().click();
+    await menu(list, lang === "en" ? "New cluster" : "@@");
     figures.set(name + lang, await list.getByRole("link", { name: read(`lessons/${lang}.json`)[name].title }).evaluate((link) => link.hash));
     await list.close();
   }

@@ -3,9 +3,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { WITH_DRAWING, axeViolations } from "./axe.mjs";
-import { button, headline, menu, pass } from "./browser.mjs";
+import { button, headline, menu, pass, position } from "./browser.mjs";
 import { DEVICES, centreOf, clickerOf } from "./pointer.mjs";
-import { setUp } from "./visitor.mjs";
+import { SPLIT_VOTE_NOTE, setUp } from "./visitor.mjs";
 
 const visit = setUp();
 const NOTE = "A majority is enough to replace a leader.";
@@ -64,4 +64,44 @@ test("a screen reader is not told the folded answer of a question", async (t) =>
   await share(page, "Who wins?");
   assert.match(await page.locator(".answer-preview").textContent(), /Node 3 won/);
   assert.doesNotMatch(await page.locator("#announcer").textContent(), /won/);
+});
+
+test("a reader has few controls and a large ring, and Open in sandbox brings the tools at the same moment", async (t) => {
+  const page = await visit(t, SPLIT_VOTE_NOTE, DEVICES.phone);
+  const controls = await page.locator(":is(.narration, .toolbar, footer) button:visible").allTextContents();
+  assert.deepEqual(controls, ["Watch from the start", "Why?", "See what happens", "Open in sandbox", "Back", "Play", "Step"]);
+  assert.ok((await page.locator(".page > .stage").boundingBox()).height >= DEVICES.phone.viewport.height / 2);
+  assert.equal(await page.locator(".node-table").count(), 0);
+  const shared = await position(page);
+  await (await clickerOf(page, DEVICES.phone))("Open in sandbox");
+  await centreOf(button(page, "Force timeout"));
+  assert.equal(await position(page), shared);
+  assert.equal(await page.getByRole("timer").isVisible(), false, "the clock has never moved");
+});
+
+test("on a phone, a question that was shared with a message selected can be answered", async (t) => {
+  const page = await visit(t, "", DEVICES.laptop);
+  await (await clickerOf(page))("Force timeout", 1, [1, 2]);
+  const recipient = await visit(t, await share(page, "Will node 2 vote?"), DEVICES.phone);
+  await recipient.locator(".inspector.selected").waitFor();
+  await centreOf(button(recipient, "See what happens"));
+});
+
+test("the election, a lesson, the tour and the sandbox have one text margin, and open Share on the right", async (t) => {
+  const margins = new Set();
+  for (const url of ["?election", "?lesson=who-leads", "?lesson=tour", "", SPLIT_VOTE_NOTE]) {
+    const page = await visit(t, url, DEVICES.laptop);
+    margins.add((await page.locator(".narration :is(.title:not(:empty), .headline)").first().boundingBox()).x);
+    await button(page, "Share").click();
+    assert.ok((await page.locator(".words.drawer").boundingBox()).x > DEVICES.laptop.viewport.width / 2, url);
+  }
+  assert.equal(margins.size, 1);
+});
+
+test("the first page's Kafka link shows the executor's lesson, on a phone too", async (t) => {
+  const page = await visit(t, "", { ...DEVICES.phone, lessons: true, real: true });
+  await button(page, /Kafka/).tap();
+  await page.locator("#kraft-lessons:focus").waitFor();
+  const { y, height } = await page.getByRole("link", { name: /event executor/ }).first().boundingBox();
+  assert.ok(y > 0 && y + height <= DEVICES.phone.viewport.height);
 });

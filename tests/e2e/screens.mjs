@@ -1,7 +1,7 @@
 // Every screen and panel of the page, with the steps that open it and the things that it must show without scrolling.
 
 import { button, go, menu, pass, tab, until, whatIf } from "./browser.mjs";
-import { LINKS, RIVAL_WRITES, RIVAL_WRITES_QUESTION } from "./visitor.mjs";
+import { FIGURE_8_NOTE, LINKS, RIVAL_WRITES, RIVAL_WRITES_QUESTION, SPLIT_VOTE_NOTE } from "./visitor.mjs";
 
 export const QUESTION = "Which write survives?";
 
@@ -65,6 +65,8 @@ export const SCREENS = {
     keepsLogs: true,
   },
   "received question": { url: RIVAL_WRITES_QUESTION, inView: [".question h1", ".recap li", ".lesson .primary", ".node-table tbody th"] },
+  "received note": { url: FIGURE_8_NOTE, inView: [".node .body", ".sender-note", ".narration .do > *", ".transport"] },
+  "received note without logs": { url: SPLIT_VOTE_NOTE, inView: [".node .body", ".sender-note", ".narration .do > *", ".transport"] },
   "new cluster": { ...inPanel("New cluster"), keepsLogs: false },
   "network": inPanel("Network"),
   "disks": inPanel("Disks"),

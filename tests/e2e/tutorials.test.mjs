@@ -56,7 +56,7 @@ test("an election is contested, shared and split [quick]", async (t) => {
 
   const reader = await visit(t, await page.evaluate(() => navigator.clipboard.readText()), NEW_USER);
   assert.deepEqual([await position(reader), await names(reader)], [await position(page), await names(page)]);
-  await button(reader, "Undo").click();
+  await button(reader, "Back").click();
   assert.deepEqual(await leaders(reader), []);
 
   await click("Close", "Start again", 1, 2, 3, [1, 4], [2, 5]);

@@ -1,8 +1,8 @@
 //! Fits a [speech bubble](crate::app::stage::callout) beside its node.
 //!
-//! A callout has one font size, and nothing moves for it. It prefers few lines and the outer side of its node, and
-//! avoids walls and arrows. In a running picture a node always speaks in the same way: where the whole text has no room,
-//! the bubble keeps only its heading. Only a narrow picture, such as a phone's, has no bubbles at all.
+//! A callout has one font size, nothing moves for it, and it covers nothing. It prefers few lines and the outer side of
+//! its node. So that a node always speaks in the same way, a bubble that has no room keeps only its heading, and then
+//! moves further away. A narrow picture, such as a phone's, has no bubbles at all.
 
 use super::content::Callout;
 use crate::app::stage::cluster::view::arrows::{Arrows, Rect};
@@ -25,11 +25,13 @@ const LINE_WIDTHS: std::ops::RangeInclusive<u8> = 7..=34;
 /// The distance between a bubble and its node's timer.
 const TAIL_REM: f64 = 0.8;
 /// The longer distances that are tried where notes or arrows are in the way.
-const LONG_TAILS_REM: [f64; 4] = [2.0, 3.5, 5.0, 7.0];
+const LONG_TAILS_REM: [f64; 3] = [2.0, 3.5, 5.0];
 /// The least distance from an arrow, in pixels.
 const ARROW_GAP: f64 = 4.0;
 /// How many directions around a node are tried.
 const DIRECTION_COUNT: usize = 24;
+/// The columns and rows of the places that are tried in the whole picture.
+const GRID_LINES: u8 = 40;
 
 /// A placed callout, with its text broken into lines.
 #[derive(Clone, Debug, PartialEq)]
@@ -72,18 +74,29 @@ fn places_around(
     })
 }
 
-/// What a bubble says, and what it may cover.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+/// The places of a box all over the picture, the nearest to a point first.
+fn places_by_distance(point: Point, half_size: Point, (width, height): Point) -> Vec<Rect> {
+    let fractions = || (0..=GRID_LINES).map(|line| f64::from(line) / f64::from(GRID_LINES));
+    let centres = fractions().flat_map(|across| fractions().map(move |down| (across * width, down * height)));
+    let mut places: Vec<_> = centres.map(|centre| Rect { centre, half_size }.moved_inside((width, height))).collect();
+    places.sort_by(|first, second| first.distance(point).total_cmp(&second.distance(point)));
+    places
+}
+
+/// What a bubble says, and where it may stand.
+#[derive(Clone, Copy, PartialEq, Eq)]
 enum Fit {
     Whole,
     Heading,
-    HeadingOverArrows,
-    HeadingOverAnything,
+    /// The tail may be long, and may pass below a note.
+    DistantHeading,
+    /// The tail may also cross a partition.
+    HeadingAnywhere,
 }
 
-/// Places the callout of a running picture. `None` if that is too narrow for bubbles.
+/// Places the callout of a running picture. `None` if that is too narrow for bubbles, or full.
 pub fn place_bubble(callout: &Callout, scene: &Scene, layout: &SceneLayout, arrows: &Arrows) -> Option<Bubble> {
-    [Fit::Whole, Fit::Heading, Fit::HeadingOverArrows, Fit::HeadingOverAnything]
+    [Fit::Whole, Fit::Heading, Fit::DistantHeading, Fit::HeadingAnywhere]
         .into_iter()
         .find_map(|fit| place(callout, fit, scene, layout, arrows))
 }
@@ -98,28 +111,31 @@ fn place(callout: &Callout, fit: Fit, scene: &Scene, layout: &SceneLayout, arrow
     let node_layout = layout.nodes.get(node_index).filter(|_| layout.area().width >= PICTURE_WIDTH_MIN_PX)?;
     let (speaker, font_size, taken_areas) =
         (&layout.positions[node_index], FONT_REM * rem, layout.reserved_areas(scene));
-    let is_free = |&rect: &Rect| {
+    let is_beside_node = matches!(fit, Fit::Whole | Fit::Heading);
+    let has_clear_tail = |rect: Rect| {
         let [root, tip] = tail(rect, speaker, 0.7 * rem);
-        let tail_parts = [0.3, 0.5, 0.7].map(|fraction| Rect::square(interpolate(root, tip, fraction), 2.0));
-        let (half_width, half_height) = rect.half_size;
-        let covers = |area: &Rect| area.overlaps(&rect) || tail_parts.iter().any(|part| area.overlaps(part));
-        let avoids_nodes_and_walls = || {
-            layout.is_between_nodes(rect)
-                && 2.0 * half_width < layout.area().width - rem
-                && !taken_areas.iter().any(covers)
-                && !layout.is_on_wall(scene, rect)
-                && layout.partition_lines.crossings(root, tip).next().is_none()
+        let tail_points = [0.1, 0.3, 0.5, 0.7].map(|fraction| interpolate(root, tip, fraction));
+        let is_on_note = |&point: &Point| taken_areas.iter().any(|area| area.overlaps(&Rect::square(point, 2.0)));
+        let is_on_node = |&point: &Point| {
+            let mut other_nodes = layout.positions.iter().filter(|position| position.centre != speaker.centre);
+            other_nodes.any(|position| distance(position.centre, point) < position.measures.outer_radius)
         };
-        let avoids_arrows =
-            || !arrows.touch(Rect { half_size: (half_width + ARROW_GAP, half_height + ARROW_GAP), ..rect });
-        rect.distance(speaker.centre) >= speaker.measures.outer_radius
-            && (fit == Fit::HeadingOverAnything || avoids_nodes_and_walls())
-            && (fit >= Fit::HeadingOverArrows || avoids_arrows())
+        !tail_points.iter().any(|point| is_on_node(point) || is_beside_node && is_on_note(point))
+            && (fit == Fit::HeadingAnywhere || layout.partition_lines.crossings(root, tip).next().is_none())
+    };
+    let is_free = |&rect: &Rect| {
+        let (half_width, half_height) = rect.half_size;
+        layout.is_between_nodes(rect)
+            && 2.0 * half_width < layout.area().width - rem
+            && !taken_areas.iter().any(|area| area.overlaps(&rect))
+            && has_clear_tail(rect)
+            && !layout.is_on_wall(scene, rect)
+            && !arrows.touch(Rect { half_size: (half_width + ARROW_GAP, half_height + ARROW_GAP), ..rect })
     };
     let reason = (fit == Fit::Whole).then(|| callout.explanation());
     let wrappings = wrappings(&callout.heading(), reason.as_deref());
-    let first_fit = |place_for: &dyn Fn(Point) -> Option<Rect>| {
-        wrappings.iter().rev().find_map(|(heading, reason)| {
+    let bubbles = |place_for: &dyn Fn(Point) -> Option<Rect>| -> Vec<Bubble> {
+        let bubble = |(heading, reason): &(Vec<String>, Vec<String>)| {
             let text_width = heading.iter().chain(reason).map(|line| line_width(line)).fold(0.0, f64::max);
             let text_height = float(heading.len() + reason.len()) * LINE_HEIGHT;
             let half_size = (
@@ -129,8 +145,17 @@ fn place(callout: &Callout, fit: Fit, scene: &Scene, layout: &SceneLayout, arrow
             let rect = place_for(half_size)?;
             let tail = tail(rect, speaker, 0.7 * rem);
             Some(Bubble { rect, font_size, heading: heading.clone(), reason: reason.clone(), tail })
-        })
+        };
+        wrappings.iter().rev().filter_map(bubble).collect()
     };
+    if !is_beside_node {
+        let nearest_places = bubbles(&|half_size| {
+            places_by_distance(speaker.centre, half_size, layout.picture_size).into_iter().find(is_free)
+        });
+        let gap = |bubble: &Bubble| bubble.rect.distance(speaker.centre);
+        return nearest_places.into_iter().min_by(|first, second| gap(first).total_cmp(&gap(second)));
+    }
+    let first_fit = |place_for: &dyn Fn(Point) -> Option<Rect>| bubbles(place_for).into_iter().next();
     let reach = |tail_rem: f64| speaker.measures.outer_radius + tail_rem * rem;
     let around_node = || {
         [TAIL_REM].into_iter().chain(LONG_TAILS_REM).find_map(|tail_rem| {

@@ -33,11 +33,11 @@ fn vote(nodes: u8, candidate: ReplicaId, voter: ReplicaId) -> Session {
 }
 
 #[test]
-fn a_callout_is_always_a_bubble_except_on_a_phone_and_a_whole_one_covers_nothing() {
+fn a_callout_covers_no_node_arrow_label_or_ballot_and_is_a_bubble_except_on_a_phone() {
     let pairs = |nodes: u8| {
         (0..nodes).flat_map(move |voter| (1..nodes).map(move |step| (nodes, voter, (voter + step) % nodes)))
     };
-    let (mut faults, mut left_out) = (Vec::new(), 0);
+    let (mut faults, mut shortened) = (Vec::new(), 0);
     for (nodes, voter, candidate) in sample([3, 5, 9].into_iter().flat_map(pairs)) {
         let session = vote(nodes, ReplicaId(candidate), ReplicaId(voter));
         let (scene, badges, usual) =
@@ -75,27 +75,20 @@ fn a_callout_is_always_a_bubble_except_on_a_phone_and_a_whole_one_covers_nothing
                     && scene_layout.nodes.iter().flat_map(|node| &node.notes).all(|(_, note)| !note.overlaps(&rect))
                     && layout.arrows.iter().all(|arrow| is_visible(arrow))
             };
-            let whole_bubble = place_whole_bubble(callout, &scene, &scene_layout, &layout);
-            left_out += usize::from(whole_bubble.is_none() && area == AREAS[0] && *callout == usual && nodes <= 5);
-            let is_right = match place_bubble(callout, &scene, &scene_layout, &layout) {
-                None => area == AREAS[3],
-                Some(bubble) if whole_bubble.is_some() || area == AREAS[0] && nodes <= 5 => is_clear(bubble),
-                // In a crowded picture, the heading alone may lie on an arrow, but hides no node.
-                Some(Bubble { rect, .. }) => {
-                    scene_layout.positions.iter().all(|position| rect.distance(position.centre) > position.radius)
-                }
-            };
-            if !is_right {
+            let bubble = place_bubble(callout, &scene, &scene_layout, &layout);
+            let is_whole = place_whole_bubble(callout, &scene, &scene_layout, &layout).is_some();
+            shortened += usize::from(!is_whole && area == AREAS[0] && *callout == usual && nodes <= 5);
+            if !bubble.map_or(area == AREAS[3], is_clear) {
                 faults.push(format!("{nodes} nodes, {voter} to {candidate}, width {width}: {}", callout.result));
             }
         }
     }
     assert!(faults.is_empty(), "{faults:#?}");
-    assert_eq!(left_out, 0);
+    assert_eq!(shortened, 0);
 }
 
 #[test]
-fn a_whole_callout_covers_no_partition_and_no_blocked_link() {
+fn a_callout_covers_no_partition_and_no_blocked_link() {
     let mut bubble_count = 0;
     for (voter, other) in (0..5).flat_map(|voter| (0..5).map(move |other| (ReplicaId(voter), ReplicaId(other)))) {
         let session = vote(5, ReplicaId((voter.0 + 1) % 5), voter);
@@ -109,7 +102,7 @@ fn a_whole_callout_covers_no_partition_and_no_blocked_link() {
             let layout = SceneLayout::new(scene, &StageArea { width, height, rem, has_client: true }, &[]);
             let arrows =
                 Arrows::new(scene, &layout, &MessageDetails::default(), session.playhead_us(), &Arrows::default());
-            let Some(Bubble { rect, .. }) = place_whole_bubble(&callout, scene, &layout, &arrows) else { continue };
+            let Some(Bubble { rect, .. }) = place_bubble(&callout, scene, &layout, &arrows) else { continue };
             bubble_count += 1;
             let case = format!("node {voter} speaks, node {other} is cut off, width {width}");
             assert!(!layout.partition_lines.touch(rect), "{case}");

@@ -47,7 +47,7 @@ fn describes(name: &str, input: &HandledInput) -> Option<bool> {
             matches!(is().role, RoleKind::Prospective | RoleKind::Candidate)
                 && !matches!(input.source, InputSource::Message(_))
         }
-        "Node N fetched from itself while looking for the leader" => {
+        "Node N looked for the leader" => {
             input.source == InputSource::Message(node()) || is_delivered(input, node(), node())
         }
         "Node N voted for node N" => {

@@ -19,8 +19,8 @@ pub use reason::{deciding_check, verdict};
 pub use replay::Replay;
 pub use standard::Departure;
 
-use crate::raft::checks::{Check, record};
-use crate::raft::{ChangeError, ReplicaId, RequestError};
+use crate::raft::checks::{Check, RuleName, record};
+use crate::raft::{ChangeError, ReplicaId, RequestError, Verdict};
 use crate::session::Session;
 use crate::sim::{HandledInput, InputSource, Sim, TraceEvent, TraceEventKind, inputs_of};
 use event::{Event, Finding};
@@ -47,6 +47,8 @@ pub struct Decision {
     pub check: NamedCheck,
     /// All checks for the input.
     pub checks: Checks,
+    /// Whether it rejects a Fetch from an earlier epoch, whose sender is still looking for the leader.
+    pub rejects_leader_search: bool,
 }
 
 impl Decision {
@@ -60,7 +62,13 @@ impl Decision {
         let event = Event::new(sim, &checks)?;
         let Finding { outcome, check } = event.most_significant_finding()?;
         let peer = if let InputSource::Message(sender) = source { Some(sender) } else { None };
-        Some(Self { node: event.node, peer, outcome, check: check.clone(), checks })
+        let answers_fetch = |event: &TraceEvent| {
+            matches!(event.kind, TraceEventKind::Sent { summary, .. }
+                if summary.verdict == Verdict::Refused && summary.kind.rpc() == Some("Fetch"))
+        };
+        let rejects_leader_search = (outcome, check.name) == (Outcome::RejectRequest, RuleName::CurrentEpoch)
+            && sim.last_step().iter().any(answers_fetch);
+        Some(Self { node: event.node, peer, outcome, check: check.clone(), checks, rejects_leader_search })
     }
 
     /// The input's second result, after the node has stepped down or ended its election. `sim` is the cluster after it.

@@ -150,3 +150,21 @@ pub fn with_protocol(base_run: &Run, family: Family) -> Run {
     }
     run
 }
+
+/// With the seed of Raft's usual cluster, a rival would time out during KRaft's first election.
+const KRAFT_SEED: u64 = 36;
+
+/// The cluster of a sandbox whose settings the user has not changed.
+fn usual_sandbox(family: Family) -> Run {
+    let raft = Run::newcomer();
+    if family == Family::PAPER { raft } else { with_protocol(&raft, family).at_start(KRAFT_SEED) }.into_new_sandbox()
+}
+
+/// The run that begins when a sandbox switches to the other protocol. One protocol's usual cluster becomes the other's,
+/// and any other cluster keeps its seed.
+pub fn switched_sandbox(initial_run: &Run) -> Run {
+    let family = initial_run.protocol.family();
+    let convert = |run: &Run| with_protocol(run, family.other()).into_new_sandbox();
+    let converted_run = convert(initial_run);
+    if converted_run == convert(&usual_sandbox(family)) { usual_sandbox(family.other()) } else { converted_run }
+}

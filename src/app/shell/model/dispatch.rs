@@ -8,7 +8,7 @@ use super::{embed, lessons};
 use crate::app::common::model::environment::PageEnvironment;
 use crate::app::common::model::fields::Fields;
 use crate::app::common::model::route::Screen;
-use crate::app::common::view::options::with_protocol;
+use crate::app::common::view::options::switched_sandbox;
 use crate::app::panels::disks::model::actions as disk_actions;
 use crate::app::panels::new_cluster::model::form::NewCluster;
 use crate::app::panels::why::model::WhyMsg;
@@ -61,7 +61,7 @@ impl Page {
             PageMsg::SwitchProtocol(family) => {
                 let initial_run = self.context().run_at_start();
                 if initial_run.protocol.family() != family {
-                    self.begin_run(with_protocol(&initial_run, family).into_new_sandbox(), environment);
+                    self.begin_run(switched_sandbox(&initial_run), environment);
                 }
             }
             PageMsg::StateEditor(msg) => self.edit_table(msg, environment),

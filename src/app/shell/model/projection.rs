@@ -38,7 +38,7 @@ impl Page {
         self.scene = main_scene;
         project_narrated_messages(self);
         let groups_repeats = self.source().controls().groups_repeats;
-        self.playback.groups_repeats = groups_repeats;
+        self.playback.is_simple_sandbox = groups_repeats;
         self.playback.shows_moves = self.context().has_authors_moves();
         if let Some(session) = self.runs.session() {
             let (generation, _) = self.runs.generation();

@@ -267,7 +267,7 @@ pub static ALL: &[(&str, Claim)] = &[
                 .is_some_and(|index| index < log(event.before, event.node()).start().end_offset)
         })
     }),
-    ("The leader’s response starts at index {n}, right where my log ends.", |event, values| {
+    ("The Fetch response starts at index {n}, right where my log ends.", |event, values| {
         event.was().end_offset == values[0] && event.frames(values[0])
     }),
     ("Its entry from term {n} reach index {n}, but mine end before index {n}.", |event, values| {

@@ -75,9 +75,10 @@ pub(super) fn is_harmless_doubt(sim: &Sim, leader: ReplicaId, outcome: Outcome, 
 }
 
 /// Whether *Step* and playback stop for a decision. `sim` is the cluster after it.
-pub(crate) fn deserves_stop(sim: &Sim, decision: &Decision) -> bool {
+pub(crate) fn deserves_stop(sim: &Sim, decision: &Decision, is_simple_sandbox: bool) -> bool {
     let offset = attempted_commit_end(decision).and_then(|end| end.checked_sub(1));
     decision.is_notable()
+        && !(is_simple_sandbox && decision.rejects_leader_search)
         && !offset.is_some_and(|offset| is_harmless_doubt(sim, decision.node, decision.outcome, offset))
 }
 

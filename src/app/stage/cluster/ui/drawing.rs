@@ -169,7 +169,6 @@ pub fn ClusterView(props: &ClusterViewProps) -> Html {
                 "stage",
                 motion.is_rearranging().then_some("rearranging"),
                 props.is_asking.then_some("asking"),
-                scene.is_electing().then_some("electing"),
             )}
             viewBox={size.map(|(width, height)| format!("0 0 {width} {height}"))}
             ref={motion.svg()}

@@ -50,6 +50,7 @@ impl MessageProps {
                 Emphasis::Faded => Some("faded"),
                 Emphasis::Named => Some("narrated"),
             },
+            self.arrow.recedes.then_some("receding"),
             self.is_selected.then_some("chosen"),
             self.is_pointed.then_some("pointed"),
             // The user has delayed, reordered, duplicated or held this message.

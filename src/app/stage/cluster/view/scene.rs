@@ -3,7 +3,7 @@
 //! A [`Scene`] is built after each event. Messages and timers carry their start and end times, so the page can animate
 //! them between events.
 
-use super::messages::{Flight, flights};
+use super::messages::{Flight, MessageStyle, flights};
 use super::partitions::Group;
 use crate::app::common::view::message_filter::TrafficKinds;
 use crate::executor::NEVER;
@@ -93,6 +93,18 @@ impl Scene {
     pub(crate) fn is_electing(&self) -> bool {
         self.nodes.iter().any(|node| node.votes.is_some())
             && self.nodes.iter().all(|node| node.role != Some(RoleKind::Leader))
+    }
+
+    /// Whether a message is a Fetch that is only looking for the leader, or the rejection of one.
+    pub(crate) fn is_leader_search(&self, flight: &Flight) -> bool {
+        let role_of = |id| self.nodes.iter().find(|node| node.id == id)?.role;
+        let (fetcher, source) = match flight.style {
+            _ if flight.rpc_name() != "Fetch" => return false,
+            MessageStyle::Request => (flight.from, flight.to),
+            _ if flight.is_rejection => (flight.to, flight.from),
+            _ => return false,
+        };
+        role_of(fetcher) == Some(RoleKind::Unattached) || role_of(source).is_some_and(|role| role != RoleKind::Leader)
     }
 
     /// The scene without the messages of the hidden kinds.

@@ -81,7 +81,7 @@ fn misdirected_request(session: &Session) -> Option<Sentence> {
 fn repeated_outcome(run: RunContext<'_>) -> Option<Sentence> {
     let session = run
         .session
-        .filter(|_| run.playback.groups_repeats && !run.playback.is_active() && !run.is_at_question_ending())?;
+        .filter(|_| run.playback.is_simple_sandbox && !run.playback.is_active() && !run.is_at_question_ending())?;
     let nodes = Some(RepeatedOutcome::nodes_in_series(session)).filter(|nodes| nodes.len() > 1)?;
     let message_id = match RepeatedOutcome::of_last_event(session)? {
         RepeatedOutcome::PreVoteGranted => "repeats-pre-votes-granted",

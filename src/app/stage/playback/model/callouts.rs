@@ -29,9 +29,9 @@ pub fn callout_reading_ms(session: &Session) -> Option<f64> {
 impl CalloutPauses {
     /// Records a notable decision, and returns whether it deserves a pause. One that repeats in the same term does not,
     /// such as each further commit.
-    pub(super) fn record_if_new(&mut self, decision: &Decision, session: &Session) -> bool {
+    pub(super) fn record_if_new(&mut self, decision: &Decision, session: &Session, is_simple_sandbox: bool) -> bool {
         let term = session.sim().status(decision.node).map_or(0, |status| status.epoch);
-        deserves_stop(session.sim(), decision)
+        deserves_stop(session.sim(), decision, is_simple_sandbox)
             && self.shown_decisions.insert((decision.outcome, decision.check.name, term))
     }
 }

@@ -160,8 +160,9 @@ pub struct PlaybackState {
     pub(crate) viewer: Option<ReplicaId>,
     /// The pauses in which the user reads a node's speech bubble.
     pub(crate) callout_pauses: CalloutPauses,
-    /// Whether one step covers consecutive events with the same outcome, such as several rejected votes.
-    pub(crate) groups_repeats: bool,
+    /// If set, one step covers consecutive events with the same outcome, such as several rejected votes. Steps and
+    /// pauses also pass over the rejected Fetch of a node that is looking for the leader.
+    pub(crate) is_simple_sandbox: bool,
     /// The next virtual time at which the scene changes without an event.
     pub(crate) redraw_us: Option<u64>,
     /// Whether the last step has ended a round.
@@ -354,8 +355,8 @@ impl PlaybackState {
                 match self.viewer {
                     Some(node) => session.seek(previous_event_position(session, node)),
                     None if is_event => session.step_back(),
-                    None if self.groups_repeats => step_back_over_repeats(session),
-                    None => step_back(session),
+                    None if self.is_simple_sandbox => step_back_over_repeats(session),
+                    None => step_back(session, /* is_simple_sandbox */ false),
                 }
             }
             PlaybackMsg::GoTo(at_us) => {
@@ -415,9 +416,9 @@ impl PlaybackState {
             // This also keeps the state before the event, so that the view can show what changed.
             session.step_and_look()
         } else {
-            step_forward(session, self.viewer)
+            step_forward(session, self.viewer, self.is_simple_sandbox)
         };
-        if has_stepped && !is_single_event && self.groups_repeats {
+        if has_stepped && !is_single_event && self.is_simple_sandbox {
             step_over_repeats(session);
         }
         (!has_stepped).then(|| if session.is_full() { Notice::Full } else { Notice::NothingLeft })
@@ -547,7 +548,9 @@ impl PlaybackState {
         if let Some(node) = self.viewer {
             self.pause_left_ms =
                 if is_event_of(session.last_step(), node) && !self.is_fast() { VIEWER_PAUSE_MS } else { 0.0 };
-        } else if decision.is_some_and(|decision| self.callout_pauses.record_if_new(&decision, session)) {
+        } else if decision
+            .is_some_and(|decision| self.callout_pauses.record_if_new(&decision, session, self.is_simple_sandbox))
+        {
             self.pause_for_callout(session);
         } else if !self.is_fast()
             && let Some(change) = change_at(session, session.begun(), session.last_step())

@@ -15,7 +15,7 @@ pub(super) const SEARCH_STEPS_PER_FRAME: u32 = 4_000;
 
 /// Goes to the next stop or notable decision. With `only_node`, it goes to that node's next event
 /// instead. Returns false if no event is left.
-pub(super) fn step_forward(session: &mut Session, only_node: Option<ReplicaId>) -> bool {
+pub(super) fn step_forward(session: &mut Session, only_node: Option<ReplicaId>, is_simple_sandbox: bool) -> bool {
     let start_position = session.position();
     // A healthy cluster sends only heartbeats, so a step ends after the longest timeout at the latest.
     let deadline_us = session.playhead_us().saturating_add(session.base().protocol.longest_timeout_us());
@@ -28,7 +28,7 @@ pub(super) fn step_forward(session: &mut Session, only_node: Option<ReplicaId>) 
             Some(node) => is_event_of(session.last_step(), node),
             None => {
                 is_stop(session, session.begun())
-                    || decision.is_some_and(|decision| deserves_stop(session.sim(), &decision))
+                    || decision.is_some_and(|decision| deserves_stop(session.sim(), &decision, is_simple_sandbox))
             }
         };
         if is_of_interest || session.playhead_us() >= deadline_us {
@@ -41,13 +41,14 @@ pub(super) fn step_forward(session: &mut Session, only_node: Option<ReplicaId>) 
 }
 
 /// Goes to the previous stop or notable decision.
-pub(super) fn step_back(session: &mut Session) {
+pub(super) fn step_back(session: &mut Session, is_simple_sandbox: bool) {
     session.step_back();
     let stop_position = last_stop(session).unwrap_or(0);
     // A notable decision after that stop is nearer, and so takes precedence.
     let decisions = Decision::since(session, stop_position.max(session.position().saturating_sub(SEARCHED_STEPS_MAX)));
     let notable_decision = decisions.into_iter().rfind(|(position, decision)| {
-        decision.is_notable() && session.after_step(*position).is_some_and(|sim| deserves_stop(&sim, decision))
+        decision.is_notable()
+            && session.after_step(*position).is_some_and(|sim| deserves_stop(&sim, decision, is_simple_sandbox))
     });
     session.seek(notable_decision.map_or(stop_position, |(position, _)| position));
 }
@@ -59,20 +60,20 @@ pub(super) fn step_over_repeats(session: &mut Session) {
     let (mut lookahead, mut end_position) = (session.clone(), session.position());
     let violations_before = session.sim().violations().len();
     while lookahead.position() < session.position() + u64::from(SEARCH_STEPS_PER_FRAME)
-        && step_forward(&mut lookahead, None)
+        && step_forward(&mut lookahead, None, /* is_simple_sandbox */ true)
         && RepeatedOutcome::of_last_event(&lookahead) == Some(outcome)
         && lookahead.sim().violations().len() == violations_before
     {
         end_position = lookahead.position();
     }
-    while session.position() < end_position && step_forward(session, None) {}
+    while session.position() < end_position && step_forward(session, None, /* is_simple_sandbox */ true) {}
 }
 
 /// Goes back over the last change, and over all changes directly before it that had the same outcome.
 pub(super) fn step_back_over_repeats(session: &mut Session) {
     let outcome = RepeatedOutcome::of_last_event(session);
-    step_back(session);
+    step_back(session, /* is_simple_sandbox */ true);
     while outcome.is_some() && RepeatedOutcome::of_last_event(session) == outcome && session.position() > 0 {
-        step_back(session);
+        step_back(session, /* is_simple_sandbox */ true);
     }
 }

@@ -135,8 +135,13 @@ impl<'a> RunContext<'a> {
             TraceEventKind::Sent { to, number, .. } => Some((event.replica, to, number)),
             _ => None,
         });
-        let labels_clients = self.lesson_player.course().is_some();
-        Attention { chosen_messages, latest_messages: latest_messages.collect(), labels_clients, narrated: None }
+        Attention {
+            chosen_messages,
+            latest_messages: latest_messages.collect(),
+            labels_clients: self.lesson_player.course().is_some(),
+            plays_down_searches: self.is_sandbox() && !self.view_state.is_protocol_view,
+            narrated: None,
+        }
     }
 
     /// Adds the notes that go with a lesson's sentence, and marks the node that the student chose as the answer.

@@ -38,6 +38,7 @@ const fn in_kraft(title: &'static str, setup: &'static [&'static str], presses: 
 pub(super) const SCENES: &[Scene] = &[
     in_raft("An election by Step", &[], &["Step"; 11]),
     in_kraft("An election by Step in KRaft", &[], &["Step"; 16]),
+    in_kraft("A forced election by Step in KRaft", &["Force timeout, 1"], &["Step"; 11]),
     in_raft("A failover", &[], &[
         "Force timeout, 1", "Deliver all", "Write", "Deliver all",
         "Crash, 1", "Force timeout, 2", "Deliver all", "Write", "Deliver all",

@@ -4,6 +4,7 @@ mod clients;
 mod comparing;
 mod every_action;
 mod first_hour;
+mod kraft_election;
 mod no_op;
 mod notes;
 mod obstacles;

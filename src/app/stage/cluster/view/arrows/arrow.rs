@@ -1,5 +1,6 @@
 //! The arrow of one message in the cluster view. It grows along a fixed [`Route`] as the message travels.
 
+use super::labels::Attention;
 use super::route::{Lane, Route};
 use crate::app::stage::cluster::view::layout::SceneLayout;
 use crate::app::stage::cluster::view::messages::Flight;
@@ -31,6 +32,8 @@ pub struct Arrow {
     pub mark: Mark,
     pub label: Option<Label>,
     pub(crate) emphasis: Emphasis,
+    /// Whether it is drawn faintly and without a mark, because it would distract from the other messages.
+    pub(crate) recedes: bool,
     /// Which of the parallel routes between its two nodes it takes.
     pub(super) lane: Lane,
     /// The part of the route that it covers when its message is sent.
@@ -49,11 +52,12 @@ impl Arrow {
     /// An arrow without a mark. `None` if one end is a client that is not drawn.
     pub(super) fn new(
         flight: Rc<Flight>,
-        emphasis: Emphasis,
+        attention: &Attention,
         lane: Lane,
         scene: &Scene,
         layout: &SceneLayout,
     ) -> Option<Self> {
+        let (emphasis, recedes) = (attention.emphasis(&flight), attention.recedes(&flight, scene));
         let route_between = |from, to| Route::new(scene, layout, from, to, lane.index);
         let route = if lane.is_left {
             route_between(flight.to, flight.from)?.reversed()
@@ -81,6 +85,7 @@ impl Arrow {
             mark,
             label: None,
             emphasis,
+            recedes,
             lane,
             initial_progress,
             nudge: 0.0,

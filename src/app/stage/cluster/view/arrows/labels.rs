@@ -32,6 +32,8 @@ pub struct Attention {
     pub latest_messages: Vec<MessageId>,
     /// Whether all messages of clients are labelled, because only their words say what was asked and answered.
     pub labels_clients: bool,
+    /// Whether the search for a leader [recedes](Arrow::recedes) even while there is no election.
+    pub plays_down_searches: bool,
     /// Set while a lesson narrates the run.
     pub narrated: Option<NarratedMessages>,
 }
@@ -47,6 +49,13 @@ impl Attention {
             Some(Emphasis::Faded) if self.is_chosen(flight) || flight.held.is_some() => Emphasis::Normal,
             emphasis => emphasis.unwrap_or_default(),
         }
+    }
+
+    /// KRaft's nodes keep fetching while they look for a leader, and those messages must not look like votes.
+    pub(super) fn recedes(&self, flight: &Flight, scene: &Scene) -> bool {
+        flight.is_routine
+            && self.emphasis(flight) == Emphasis::Normal
+            && (scene.is_electing() || self.plays_down_searches && scene.is_leader_search(flight))
     }
 }
 

@@ -21,13 +21,12 @@ const NUDGES: [f64; 13] = [0.0, 0.6, -0.6, 1.2, -1.2, 1.8, -1.8, 2.5, -2.5, 3.3,
 /// Shapes have round corners, so their rectangles may share this many square pixels.
 const TOLERATED_OVERLAP: f64 = 12.0;
 
-fn mark_kind(Arrow { flight, emphasis, .. }: &Arrow, is_electing: bool) -> Option<MarkKind> {
+fn mark_kind(Arrow { flight, emphasis, recedes, .. }: &Arrow) -> Option<MarkKind> {
     Some(match flight.style {
         _ if flight.lost.is_some() => MarkKind::Lost,
         _ if *emphasis == Emphasis::Faded => return None,
         _ if !flight.entries.is_empty() || flight.carries_snapshot() => MarkKind::Entries,
-        // KRaft's nodes keep fetching during an election, and those messages must not look like votes.
-        _ if is_electing && flight.is_routine && *emphasis == Emphasis::Normal => return None,
+        _ if *recedes => return None,
         MessageStyle::Heartbeat => MarkKind::Heartbeat,
         MessageStyle::Request => MarkKind::Request,
         // A client may be told that the outcome is unknown, and an imported log may not record it.
@@ -105,10 +104,10 @@ pub(super) fn add_marks(
     entries: &CarriedEntriesByMessage,
     at_us: u64,
 ) {
-    let (text_areas, is_electing) = (layout.reserved_areas(scene), scene.is_electing());
+    let text_areas = layout.reserved_areas(scene);
     let hidden_text = |area| text_areas.iter().map(|text| overlap(area, text)).sum::<f64>();
     for arrow in arrows.iter_mut() {
-        let kind = mark_kind(arrow, is_electing);
+        let kind = mark_kind(arrow);
         let text = match (kind, entries.get(&arrow.flight.id())) {
             (Some(MarkKind::Entries), Some(carried)) => carried.text.clone(),
             (Some(MarkKind::Entries), None) if arrow.flight.carries_snapshot() => label!("arrow-snapshot"),

@@ -36,4 +36,6 @@ pub use perform::Hindrance;
 pub use repeat::{FailedMove, Repetition};
 pub use rerun::Rerun;
 pub use results::{Cell, Row, Subject, Trigger, compare};
-pub use series::{Series, SeriesKind, is_forced_timeout, series_at, series_of, starts_something};
+pub use series::{
+    Series, SeriesKind, is_forced_timeout, series_at, series_of, simultaneous_timeouts, starts_something,
+};

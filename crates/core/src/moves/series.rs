@@ -41,6 +41,17 @@ pub(super) const fn is_directly_followed(action: &Placed, next: &Placed) -> bool
     next.step == action.step + 1 && next.tasks == 0 && next.at_us == action.at_us
 }
 
+/// The forced timeouts of different nodes with which `actions` begin, as far as they directly follow each other.
+pub fn simultaneous_timeouts(actions: &[Placed]) -> &[Placed] {
+    let continues = |&index: &usize| {
+        let (earlier, action) = (&actions[..index], &actions[index]);
+        is_forced_timeout(action.command)
+            && earlier.last().is_none_or(|previous| is_directly_followed(previous, action))
+            && earlier.iter().all(|other| other.command.place() != action.command.place())
+    };
+    &actions[..(0..actions.len()).take_while(continues).count()]
+}
+
 fn belong_together(action: &Placed, next: &Placed) -> bool {
     use Command::{AddClient, Append, ClientRead, ClientRequest, Drop, Partition, RunNow, SetCut, SetRate};
     is_directly_followed(action, next)

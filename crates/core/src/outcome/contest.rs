@@ -7,7 +7,7 @@ use super::script::{PHASE_BUDGET, deliver_vote_messages, flush_vote_messages};
 use crate::explain::{change, is_running, rejects_until_timer_fires};
 use crate::raft::{Log, ReplicaId, ReplicaSet, RoleKind, Verdict};
 use crate::session::{Driver, DryRun, Session};
-use crate::sim::{Command, EventName, Sim};
+use crate::sim::{Command, EventName, Placed, Sim};
 use std::cmp::Reverse;
 
 /// How many pairs of candidates are tried.
@@ -157,4 +157,34 @@ pub fn tie_commands(session: &Session) -> Option<Vec<Command>> {
         Some((changes_to_resolve(dry_run.clone(), pair, term)?, dry_run))
     });
     ties.min_by_key(|&(change_count, _)| change_count).map(|(_, dry_run)| commands(&dry_run))
+}
+
+/// The beginning of some recorded actions, if it is what [`two_candidates`] or [`tie_commands`] does to a pair of nodes.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct RecordedContest {
+    pub candidates: ReplicaSet,
+    /// Whether requests were delayed to divide the voters.
+    pub is_tie: bool,
+    /// The number of its actions.
+    pub length: usize,
+}
+
+impl RecordedContest {
+    /// `sim` is the cluster before the actions. The crash that makes a tie possible is not part of a contest.
+    #[must_use]
+    pub fn first_of(sim: Sim, actions: &[Placed]) -> Option<Self> {
+        let [first, second, ..] = actions else { return None };
+        let pair = [first, second].map(|action| action.command.place());
+        let mut dry_run = DryRun::of_cluster(sim, first.at_us);
+        let recorded_length = |dry_run: &DryRun| {
+            let length = dry_run.commands().count();
+            let unchecked = actions.get(..length)?.iter().map(|&action| Placed { check: None, ..action });
+            unchecked.eq(dry_run.commands()).then_some(length)
+        };
+        let term = make_candidates(&mut dry_run, pair)?;
+        let race_length = recorded_length(&dry_run)?;
+        let tie_length = divide_voters(&mut dry_run, pair, term).and_then(|()| recorded_length(&dry_run));
+        let length = tie_length.unwrap_or(race_length);
+        Some(Self { candidates: pair.into_iter().collect(), is_tie: length > race_length, length })
+    }
 }

@@ -28,7 +28,11 @@ pub(crate) fn just_elected(sim: &Sim) -> Option<(ReplicaId, u32)> {
 
 impl DryRun {
     pub fn new(session: &Session) -> Self {
-        Self { sim: session.sim().clone(), now_us: session.playhead_us(), moves: Vec::new() }
+        Self::of_cluster(session.sim().clone(), session.playhead_us())
+    }
+
+    pub const fn of_cluster(sim: Sim, now_us: u64) -> Self {
+        Self { sim, now_us, moves: Vec::new() }
     }
 
     /// Lets time pass, but not beyond the next event.

@@ -114,8 +114,7 @@ fn the_deciding_vote_can_be_changed_after_going_back_to_its_step() {
     let mut visit = two_candidates();
     visit.deliver(&[(1, 5), (5, 1)]);
     let names = [
-        "Node 1 timed out",
-        "Node 2 timed out",
+        "Nodes 1 and 2 timed out",
         "Node 3 voted for node 1",
         "Node 4 voted for node 2",
         "Node 1 got node 3’s vote",
@@ -123,7 +122,7 @@ fn the_deciding_vote_can_be_changed_after_going_back_to_its_step() {
         "Node 1 won the election",
     ];
     assert_eq!(visit.event_names(), names);
-    let vote = visit.page.source().steps().unwrap().remove(5);
+    let vote = visit.page.source().steps().unwrap().remove(4);
     visit.send(Effect::Playback(PlaybackMsg::GoToStep(vote.position)));
     assert_eq!(visit.event_names(), names, "the later steps stay");
     visit.send(Effect::Inspect(triggering_event(visit.page.session().unwrap().last_step()).unwrap()));
@@ -133,7 +132,7 @@ fn the_deciding_vote_can_be_changed_after_going_back_to_its_step() {
     assert_eq!(visit.page.source().narration().unwrap().headline.plain(&[]), "Node 2 is a candidate with 1 vote.");
     visit.deliver(&[(2, 5), (5, 2), (4, 2)]);
     assert_eq!(
-        visit.event_names()[5..],
+        visit.event_names()[4..],
         [
             "A message from node 1 to node 5 was dropped",
             "Node 5 voted for node 2",

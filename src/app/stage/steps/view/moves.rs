@@ -7,7 +7,8 @@ use super::result_names::{Span, control_entry_names, result_names};
 use super::shown::last_shared_position;
 use super::writes::written_value;
 use crate::milestone::{Milestone, summarise};
-use crate::moves::{MoveKind, Series, SeriesKind, moves_between, series_at, series_of};
+use crate::moves::{MoveKind, Series, SeriesKind, is_forced_timeout, moves_between, series_at, simultaneous_timeouts};
+use crate::outcome::contest::RecordedContest;
 use crate::report::wording::{self, language};
 use crate::session::Session;
 use crate::sim::{Command, Placed};
@@ -111,6 +112,41 @@ fn named_moves_of(session: &Session, series: Series<'_>) -> Vec<NamedMove> {
     named_moves.collect()
 }
 
+/// Names the timeouts of several nodes with which `actions` begin, together with the actions that have made a contest of
+/// them. These stay separate [series](Series), because a rerun repeats each of them on its own.
+fn timeouts_move(session: &Session, actions: &[Placed]) -> Option<NamedMove> {
+    let timeouts = Some(simultaneous_timeouts(actions)).filter(|timeouts| timeouts.len() > 1)?;
+    let contest = RecordedContest::first_of(session.after_step(timeouts[0].step)?, actions);
+    let (message_id, nodes, length) = match contest.filter(|contest| contest.length > timeouts.len()) {
+        Some(RecordedContest { candidates, is_tie, length }) => {
+            (if is_tie { "step-split-vote" } else { "step-two-candidates" }, candidates, length)
+        }
+        None => ("step-timeouts", timeouts.iter().map(|action| action.command.place()).collect(), timeouts.len()),
+    };
+    let series = Series { kind: SeriesKind::Other, actions: &actions[..length] };
+    let mut results = results_of(session, series);
+    // The name of a contest implies that both nodes have won their pre-votes.
+    results.retain(|result| !matches!(result, Milestone::PreVoteWon { .. }));
+    let name = wording::phrases(session).about_nodes(message_id, nodes);
+    let names = [name].into_iter().chain(result_names(session, &results, Span::Round));
+    Some(NamedMove {
+        end: series.end(),
+        names: names.map(|name| wording::plain(session, &name)).collect(),
+        ..NamedMove::of(session, Series::first_of(timeouts)?)
+    })
+}
+
+fn name_moves(session: &Session, mut actions: &[Placed]) -> Vec<NamedMove> {
+    let mut moves = Vec::new();
+    while let Some(series) = Series::first_of(actions) {
+        let timeouts = timeouts_move(session, actions);
+        let end = timeouts.as_ref().map_or_else(|| series.end(), |named| named.end);
+        moves.extend(timeouts.map_or_else(|| named_moves_of(session, series), |named| vec![named]));
+        actions = &actions[actions.partition_point(|action| action.step < end)..];
+    }
+    moves
+}
+
 /// The moves, and the version of the run that they describe.
 #[derive(Debug, Default)]
 struct Memory {
@@ -144,9 +180,13 @@ impl NamedMoves {
             let shared_end = last_shared_position(&memory.actions, actions);
             let last_series = [&memory.actions, actions].map(|version| series_at(version, shared_end));
             let kept_end = last_series.into_iter().flatten().map(Series::start).fold(shared_end, u64::min);
-            let kept = memory.moves.iter().take_while(|known| known.end <= kept_end).cloned();
-            let new_series = series_of(&actions[actions.partition_point(|action| action.step < kept_end)..]);
-            memory.moves = kept.chain(new_series.flat_map(|series| named_moves_of(session, series))).collect();
+            // A timeout just before it may now be part of a longer move.
+            let stays =
+                |known: &NamedMove| known.end < kept_end || known.end == kept_end && !is_forced_timeout(known.action);
+            let kept = &memory.moves[..memory.moves.partition_point(stays)];
+            let named_end = kept.last().map_or(0, |known| known.end);
+            let new_moves = name_moves(session, &actions[actions.partition_point(|action| action.step < named_end)..]);
+            memory.moves = kept.iter().cloned().chain(new_moves).collect();
             actions.clone_into(&mut memory.actions);
         }
         Rc::clone(&memory.moves)

@@ -217,3 +217,37 @@ fn the_steps_of_an_abandoned_future_leave_the_list() {
         assert_eq!(names[names.len() - 2..], ["Node 2 crashed", "Node 4 crashed"]);
     }
 }
+
+#[test]
+fn each_preset_of_force_timeout_has_one_row() {
+    let split_vote = &["Node 5 crashed", "Nodes 1 and 3 were set up for a split vote"][..];
+    let cases = [
+        (Family::PAPER, ToolbarMsg::Tie, split_vote),
+        (Family::KAFKA, ToolbarMsg::Tie, split_vote),
+        (Family::PAPER, ToolbarMsg::TwoCandidates, &["Nodes 1 and 3 timed out"]),
+        (Family::KAFKA, ToolbarMsg::TwoCandidates, &["Nodes 1 and 3 became candidates"]),
+        (Family::PAPER, ToolbarMsg::SplitVote, &["Nodes 1, 2, 3, 4 and 5 timed out"]),
+        (Family::KAFKA, ToolbarMsg::SplitVote, &["Nodes 1, 2, 3, 4 and 5 timed out"]),
+    ];
+    for (family, preset, rows) in cases {
+        let mut sandbox = Sandbox::new(family);
+        sandbox.visit.send(Effect::Toolbar(preset));
+        assert_eq!(sandbox.step_names(), rows);
+
+        sandbox.click("Deliver all");
+        let names = sandbox.step_names();
+        assert!(names.len() > rows.len() && names[..rows.len()] == *rows, "{names:?}");
+        assert_eq!(Sandbox::linked(&sandbox.session().run()).step_names(), names);
+    }
+}
+
+#[test]
+fn the_row_of_simultaneous_timeouts_grows_and_shrinks_with_them() {
+    let mut sandbox = Sandbox::new(Family::PAPER);
+    sandbox.click("Force timeout, 2, Force timeout, 4, Force timeout, 5");
+    assert_eq!(sandbox.step_names(), ["Nodes 2, 4 and 5 timed out"]);
+    sandbox.click("Undo");
+    assert_eq!(sandbox.step_names(), ["Nodes 2 and 4 timed out"]);
+    sandbox.click("Force timeout, 2");
+    assert_eq!(sandbox.step_names(), ["Nodes 2 and 4 timed out", "Node 2 timed out without winning term 1"]);
+}

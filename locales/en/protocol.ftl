@@ -212,7 +212,6 @@ sequence-resume = resume
 
 executor = Executor
 executor-heading = { $node }’s tasks
-executor-heading-thread = { $node }’s polling thread (illustration)
 executor-heading-designs = { $node } in all three modes
 executor-step = Run { $node }’s next task
 executor-compare = Compare modes

@@ -200,7 +200,6 @@ sequence-resume = 恢复
 
 executor = 执行器
 executor-heading = { $node } 的任务
-executor-heading-thread = { $node } 的轮询线程（示意）
 executor-heading-designs = 三种模式下的{ $node }
 executor-step = 执行{ $node } 的下一个任务
 executor-compare = 比较各模式

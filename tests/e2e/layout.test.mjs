@@ -39,7 +39,6 @@ const PANELS = {
   quorums: ".legend .statement",
   states: ".state-diagram .state rect",
   sequence: ".diagram .lifeline",
-  threads: EXECUTOR,
   executor: EXECUTOR,
   modes: EXECUTOR,
 };

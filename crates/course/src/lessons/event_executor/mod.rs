@@ -11,18 +11,24 @@ mod challenge;
 
 use crate::prelude::*;
 use raftwerk::raft::{ExecutorMode, TaskKind, Timer, TimerKind};
-use raftwerk::sim::TraceEventKind;
+use raftwerk::sim::{TraceEvent, TraceEventKind};
 
 pub const PLAN: LessonPlan = LessonPlan::new(Topic::KRaft, play, challenge::spec).minutes(5);
 
-/// Three controllers whose executors run in this mode, after node 1 has been elected.
-fn controllers(seed: u64, mode: ExecutorMode) -> Result<Script, String> {
+/// Three controllers whose executors run in this mode, after node 1 has been elected. Also returns the last moment at
+/// which node 2 has handled a message from it.
+fn controllers(seed: u64, mode: ExecutorMode) -> Result<(Script, Beat), String> {
     let mut run = Script::kraft_with_brokers(seed, 0).session.base().at_start(seed);
     run.client.mode = mode;
     let mut script = Script::from_run(run);
     script.wait_ms(3_000);
     claim(script.leaders() == [1] && script.log(2).len() == 1, "node 1 is the leader")?;
-    Ok(script)
+    let is_delivery = |event: &TraceEvent| {
+        event.replica == id(2) && matches!(event.kind, TraceEventKind::Delivered { from, .. } if from == id(1))
+    };
+    let last_delivery = script.session.traces().rfind(|(_, trace)| trace.iter().any(is_delivery));
+    let (position, _) = last_delivery.ok_or("node 2 gets a Fetch response")?;
+    Ok((script, Beat { position, ..Beat::default() }.marking_nodes(&[2])))
 }
 
 /// Writes a record and runs until it is in flight to node 2.
@@ -69,7 +75,7 @@ fn task_count(script: &Script) -> u64 {
 
 // `Script::idle_briefly` would move the playhead, and both runs must receive their commands at the same times.
 fn play(seed: u64) -> Result<PlayedLesson, String> {
-    let mut polling = controllers(seed, ExecutorMode::OnePoll)?;
+    let (mut polling, first_response) = controllers(seed, ExecutorMode::OnePoll)?;
     let polling_idle = polling.beat_now();
     claim(
         polling.nodes().all(|node| matches!(polling.tasks(node)[..], [(_, TaskKind::Poll)])),
@@ -86,7 +92,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     await_commit(&mut polling)?;
     fail_over(&mut polling)?;
 
-    let mut event_driven = controllers(seed, ExecutorMode::SeparateEvents)?;
+    let (mut event_driven, _) = controllers(seed, ExecutorMode::SeparateEvents)?;
     let event_driven_idle = event_driven.beat_now();
     send_record(&mut event_driven)?;
     let fetch_timeout = TaskKind::Timer(Timer::new(TimerKind::Fetch));
@@ -122,13 +128,13 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
 
     let poll_waiting = polling_idle.marking_nodes(&[2]).marking_task(TaskMark::WaitingPoll);
     let chapters = vec![
-        Chapter::text().on_screen("threads").opening_beats(&[
-            polling_idle.clone(),
-            polling_idle.marking_nodes(&[1]),
-            polling_idle.clone(),
+        Chapter::text().on_screen("modes").opening_beats(&[
+            first_response.clone(),
+            first_response.clone(),
+            first_response,
         ]),
         Chapter::text().on_screen("executor").opening_beats(&[
-            polling_idle.clone(),
+            polling_idle.marking_nodes(&[2]),
             poll_waiting.clone(),
             poll_waiting,
         ]),

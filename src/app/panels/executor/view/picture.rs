@@ -18,9 +18,7 @@ use crate::sim::TraceEventKind;
 pub enum Subject {
     /// The node's executor, in the run's own mode.
     Executor,
-    /// The illustration of Kafka's polling thread.
-    Thread,
-    /// The polling thread and both executor modes.
+    /// The illustration of Kafka's polling thread, and both executor modes.
     Designs,
 }
 
@@ -110,14 +108,13 @@ impl Picture {
             let Some(executor) = snapshot.nodes.get(node.index()) else { continue };
             let reader = ListReader { session, snapshot, executor, namer };
             let list = reader.list();
-            if mode == ExecutorMode::OnePoll && subject != Subject::Executor {
+            if mode == ExecutorMode::OnePoll && subject == Subject::Designs {
                 lists.push(polling_thread_list(&list));
             }
             match subject {
                 Subject::Executor => lists.push(TaskList { incoming: reader.incoming(), ..list }),
                 // A task is cancelled by its number, and the run knows only the numbers of its own mode.
                 Subject::Designs => lists.push(TaskList { can_cancel: list.can_cancel && mode == run_mode, ..list }),
-                Subject::Thread => {}
             }
         }
         for list in &mut lists {
@@ -125,7 +122,6 @@ impl Picture {
         }
         let [heading_id, clock_id] = match subject {
             Subject::Executor => ["executor-heading", "executor-clock"],
-            Subject::Thread => ["executor-heading-thread", "executor-real-clock"],
             Subject::Designs => ["executor-heading-designs", "executor-real-clock"],
         };
         Self {

@@ -94,15 +94,9 @@ fn executor_picture(
     (snapshots, warning): &(Vec<ExecutorSnapshot>, Option<String>),
     compares_modes: bool,
 ) -> Picture {
-    // `references` has what the current text of a lesson refers to: nodes, a task, or Kafka's polling threads.
-    let (references, is_protocol_view) = (run.references().unwrap_or_default(), run.view_state.is_protocol_view);
-    let subject = if compares_modes {
-        Subject::Designs
-    } else if references.has_threads && !is_protocol_view {
-        Subject::Thread
-    } else {
-        Subject::Executor
-    };
+    // `references` has what the current text of a lesson refers to: nodes or a task.
+    let references = run.references().unwrap_or_default();
+    let subject = if compares_modes { Subject::Designs } else { Subject::Executor };
     let node = run.protocol_view.task_node.unwrap_or(ReplicaId(0));
     // Until the beat's event, the mark would fall on an earlier task of the same kind.
     let task = if references.nodes.contains(node) && run.reached_beat().is_some() { references.task } else { None };

@@ -91,11 +91,11 @@ fn a_lesson_shows_its_own_panel_after_the_protocol_view_was_chosen() {
     let mut tab = BrowserTab::sandbox();
     tab.send(Effect::View(ViewMsg::ToggleProtocolView));
     tab.follow("?lesson=event-executor");
-    assert_eq!(arrangement(&tab), Arrangement::Simple(Some(Pane::Executor)));
+    assert_eq!(arrangement(&tab), Arrangement::Simple(Some(Pane::Modes)));
     tab.go(Place::Sandbox);
     assert_eq!(arrangement(&tab), Arrangement::Workspace(Pane::Next));
     tab.send(PageMsg::Navigate(NavigationMsg::ResumeLesson));
-    assert_eq!(arrangement(&tab), Arrangement::Simple(Some(Pane::Executor)));
+    assert_eq!(arrangement(&tab), Arrangement::Simple(Some(Pane::Modes)));
     tab.follow("?lesson=graceful-shutdown&view=protocol");
     assert_eq!(arrangement(&tab), Arrangement::Workspace(Pane::Next));
 }

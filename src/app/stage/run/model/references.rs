@@ -54,8 +54,6 @@ pub struct References {
     pub has_compared_run: bool,
     /// Whether the clients are drawn with the responses that they have received.
     pub has_receipts: bool,
-    /// Whether the executor picture shows Kafka's polling threads instead.
-    pub has_threads: bool,
     /// Whether this is the lesson's challenge, or its solution.
     pub is_challenge: bool,
     /// From `without-RULE`: the chapter offers a run that shows what goes wrong without this rule.
@@ -74,7 +72,6 @@ impl References {
             let viewer = word.strip_prefix("as-").and_then(|number| number.parse::<u8>().ok()?.checked_sub(1));
             references.viewer = references.viewer.or(viewer.map(ReplicaId));
             references.has_compared_run |= word == "pair";
-            references.has_threads |= word == "threads";
             references.has_receipts |= word == "receipts";
             references.rule = references.rule.or(word.strip_prefix("without-"));
             references.entries.extend(entry_number);
@@ -82,7 +79,7 @@ impl References {
             references.pane = references.pane.or(match word {
                 "states" => Some(Pane::States),
                 "sequence" => Some(Pane::Sequence),
-                "executor" | "threads" => Some(Pane::Executor),
+                "executor" => Some(Pane::Executor),
                 "modes" => Some(Pane::Modes),
                 _ => (word == "log" || entry_number.is_some() || variable.is_some()).then_some(Pane::State),
             });

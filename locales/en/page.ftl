@@ -42,11 +42,6 @@ view-branch-origin = Branched from “{ $parent }” at { $time }. { $command } 
         [one] event
        *[other] events
     }.
-view-run = { $protocol }, event { $event }
-view-run-with-actions = { $protocol }, event { $event }, { $count } { $count ->
-        [one] action
-       *[other] actions
-    }
 
 client-idle = Client
 client-last-read = Client, the last request was a read

@@ -30,6 +30,45 @@ saved-summary = { $branches ->
     [1] { $run }
    *[other] { $run }, { $branches } branches
 }
+saved-actions = { $protocol }: { $actions }
+saved-duration = { $protocol } cluster after { $time }
+saved-new = New { $protocol } cluster
+saved-timeouts = { $count } { $count ->
+        [one] timeout
+       *[other] timeouts
+    }
+saved-writes = { $count } { $count ->
+        [one] write
+       *[other] writes
+    }
+saved-reads = { $count } { $count ->
+        [one] read
+       *[other] reads
+    }
+saved-crashes = { $count } { $count ->
+        [one] crash
+       *[other] crashes
+    }
+saved-partitions = { $count } { $count ->
+        [one] partition
+       *[other] partitions
+    }
+saved-blocks = { $count } { $count ->
+        [one] blocked link
+       *[other] blocked links
+    }
+saved-membership-changes = { $count } { $count ->
+        [one] membership change
+       *[other] membership changes
+    }
+saved-transfers = { $count } { $count ->
+        [one] leadership transfer
+       *[other] leadership transfers
+    }
+saved-snapshots = { $count } { $count ->
+        [one] snapshot
+       *[other] snapshots
+    }
 saved-nodes =
     { $count ->
         [one] { $count } node

@@ -33,8 +33,6 @@ view-scheduled = { $time }：{ $command }
 view-original = 原始分支
 view-branch = 分支 { $number }
 view-branch-origin = 在 { $time } 从“{ $parent }”分出。{ $command }此分支有 { $count } 个事件。
-view-run = { $protocol }，事件 { $event }
-view-run-with-actions = { $protocol }，事件 { $event }，{ $count } 次操作
 
 client-idle = 客户端
 client-last-read = 客户端，上一个请求是读取

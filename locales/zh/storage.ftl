@@ -30,6 +30,18 @@ saved-summary = { $branches ->
     [1] { $run }
    *[other] { $run }，{ $branches } 个分支
 }
+saved-actions = { $protocol }：{ $actions }
+saved-duration = 运行了 { $time } 的 { $protocol } 集群
+saved-new = 新的 { $protocol } 集群
+saved-timeouts = { $count } 次超时
+saved-writes = { $count } 次写入
+saved-reads = { $count } 次读取
+saved-crashes = { $count } 次崩溃
+saved-partitions = { $count } 次网络分区
+saved-blocks = { $count } 条链路被阻断
+saved-membership-changes = { $count } 次成员变更
+saved-transfers = { $count } 次领导权转移
+saved-snapshots = { $count } 个快照
 saved-nodes = { $count } 个节点
 saved-unreadable = 此版本无法读取的模拟
 saved-download = 下载

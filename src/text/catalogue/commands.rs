@@ -3,11 +3,10 @@
 
 use super::labels::timer_name;
 use crate::raft::{MemberChange, StateEdit, StateMachineRequest, TimerKind};
-use crate::scenario::Run;
 use crate::sim::{CLIENTS_MAX, Command, CommandError, EventName, FlightName, WAITING_MAX, Writes};
 use crate::text::keys::key_name;
 use crate::text::{Phrases, Referent, Sentence, selectable};
-use crate::{label, tr};
+use crate::tr;
 
 /// The name of an event, such as `link 2>3 #17` for the delivery of message 17 from node 2 to node 3.
 fn event_name(event: EventName) -> Sentence {
@@ -209,12 +208,5 @@ impl Phrases {
     pub fn branch_origin(self, parent: &str, at_us: u64, action: Sentence, event_count: u64) -> Sentence {
         let time = self.time(at_us);
         tr!(for self, "view-branch-origin", parent = parent, time = time, command = action, count = event_count)
-    }
-
-    /// Summarises a run: its protocol, its position and its number of actions.
-    pub fn run(self, run: &Run) -> String {
-        let message_id = if run.commands.is_empty() { "view-run" } else { "view-run-with-actions" };
-        let protocol = self.terminology().protocol;
-        label!(for self, message_id, protocol = protocol, event = run.position, count = run.commands.len())
     }
 }

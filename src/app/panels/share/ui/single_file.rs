@@ -28,8 +28,8 @@ fn title(link: &str) -> String {
 }
 
 async fn download(link: String, running_setter: UseStateSetter<bool>) {
-    let name = format!("{}.html", file_name(&gloo_utils::document().title()));
     let title = title(&link);
+    let name = format!("{}.html", file_name(&title));
     // A link is public if others can open it, unlike one to localhost or to a file.
     let is_public = sharing_limitation(&link).is_none();
     let attempt = async || {

@@ -6,6 +6,7 @@ use crate::app::common::ui::browser::{self, Browser};
 use crate::app::common::ui::button::{Button, ButtonKind, ButtonSize};
 use crate::app::stage::playback::model::speed::to_f64;
 use crate::app::stage::saved_runs::model::current::RunsMsg;
+use crate::app::stage::saved_runs::model::name::describe_run;
 use crate::app::stage::saved_runs::model::store::{self, SavedRun};
 use crate::label;
 use crate::report::wording::language;
@@ -31,11 +32,7 @@ fn Row(RowProps { saved_run, send }: &RowProps) -> Html {
     // The title may come from a link, so it is cleaned and limited to 80 characters.
     let title = saved_run.run.as_ref().map(|run| plain(&run.title, 80)).unwrap_or_default();
     let summary = match &saved_run.run {
-        Some(run) => label!(
-            "saved-summary",
-            run = language().for_family(run.protocol.family()).run(run),
-            branches = saved_run.branches
-        ),
+        Some(run) => label!("saved-summary", run = describe_run(run), branches = saved_run.branches),
         None => label!("saved-unreadable"),
     };
     let display_name = if title.is_empty() { summary.clone() } else { title.clone() };
@@ -46,7 +43,7 @@ fn Row(RowProps { saved_run, send }: &RowProps) -> Html {
     let node_count_text = saved_run.run.as_ref().map(|run| label!("saved-nodes", count = run.replicas));
     // A run without a title already has the summary as its name.
     let details = [Some(summary).filter(|_| !title.is_empty()), node_count_text, date];
-    let (id, download_name) = (saved_run.id.clone(), format!("{}.json", file_name(&title)));
+    let (id, download_name) = (saved_run.id.clone(), format!("{}.json", file_name(&display_name)));
     let on_download = Callback::from(move |_| {
         if let Some(text) = store::export(&id, &Browser) {
             download(&download_name, "application/json", &text);

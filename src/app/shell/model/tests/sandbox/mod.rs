@@ -15,6 +15,7 @@ mod repeating;
 mod requests;
 mod results;
 mod rounds;
+mod saved_names;
 mod steps;
 mod table;
 mod timeline;

@@ -123,13 +123,20 @@ fn removed_options(protocol: &ProtocolSettings) -> Vec<String> {
 
 /// Names the options that differ from those of a new cluster, as in "Raft with PreVote". Those that are turned off get a
 /// line of their own. An option is any setting that is chosen rather than typed as a number, and automatic snapshots.
-pub fn changed_options(run: &Run) -> Option<String> {
+///
+/// If the run also changes rules, the lines follow a notice such as "not Raft", and so omit the protocol's name.
+pub fn changed_options(run: &Run, has_changed_rules: bool) -> Option<String> {
     let protocol = language().terminology_of(run.protocol.family()).protocol;
     let line = |(label_id, names): (&str, Vec<String>)| {
         let options = names.into_iter().reduce(|list, next| label!("name-list", list = list, next = next))?;
         Some(label!(label_id, protocol = protocol, options = options))
     };
-    let lists = [("options-with", added_options(run)), ("options-without", removed_options(&run.protocol))];
+    let [with_id, without_id] = if has_changed_rules {
+        ["view-changed-with", "view-changed-without"]
+    } else {
+        ["options-with", "options-without"]
+    };
+    let lists = [(with_id, added_options(run)), (without_id, removed_options(&run.protocol))];
     lists.into_iter().filter_map(line).reduce(|first, second| format!("{first}\n{second}"))
 }
 

@@ -58,8 +58,8 @@ pub struct RunSource<'a> {
 /// of changed rules, unless there are others.
 fn name_options(scene: &mut Scene, session: &Session) {
     let protocol = &session.base().protocol;
-    let Some(names) = changed_options(session.base()) else { return };
     let has_other_changes = protocol.changes().iter().any(|rule| !["pre_vote", "check_quorum"].contains(rule));
+    let Some(names) = changed_options(session.base(), has_other_changes) else { return };
     scene.changed_rules_notice =
         if has_other_changes { format!("{}\n{names}", scene.changed_rules_notice) } else { names };
 }

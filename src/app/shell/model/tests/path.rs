@@ -161,7 +161,7 @@ fn a_task_that_needs_a_second_partition_keeps_the_tool_and_names_the_majority() 
     let mut groups = Groups::default();
     [1, 2].into_iter().for_each(|number| groups.put(node(number), 1));
     visit.send(Effect::perform([Command::Partition { groups }]));
-    assert!(visit.card().text.plain(&[]).ends_with("a majority: nodes 3, 4 and 5."));
+    assert!(visit.card().text.plain(&[]).ends_with("Nodes 3, 4 and 5 still form a majority."));
     let tools: Vec<_> = visit.page.source().toolbar_content().buttons.into_iter().map(|button| button.text).collect();
     assert!(tools.ends_with(&["Partition".into(), "Heal".into()]), "{tools:?}");
 }

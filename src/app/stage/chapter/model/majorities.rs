@@ -17,7 +17,7 @@ fn node_names(nodes: ReplicaSet, session: &Session) -> String {
     wording::plain(session, &wording::phrases(session).nodes(nodes))
 }
 
-/// In a task that forbids every majority, names the running nodes on one side of a partition that still form one.
+/// In a task that forbids every majority, names the running nodes that still form one and that no partition separates.
 pub fn remaining_majority(course: &Course, session: &Session) -> Option<Sentence> {
     let sim = session.sim();
     let running_nodes = || sim.ids().filter(|&id| sim.replica(id).is_some());
@@ -26,7 +26,7 @@ pub fn remaining_majority(course: &Course, session: &Session) -> Option<Sentence
     let side = partition_sides
         .find(|&side| sim.voters().is_majority(side))
         .filter(|_| course.task() == [Condition::NoMajority])?;
-    Some(label!("lessons-still-a-majority", nodes = node_names(side, session)).into())
+    Some(wording::phrases(session).about_nodes("lessons-still-a-majority", side))
 }
 
 /// Says how many nodes are left to select, or gives the result of the student's choice.

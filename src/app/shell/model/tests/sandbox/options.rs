@@ -194,3 +194,10 @@ fn lease_reads_come_and_go_with_check_quorum() {
     sandbox.toggle(RunOption::CheckQuorum);
     assert_eq!(sandbox.stage_notice(), "");
 }
+
+#[test]
+fn a_run_that_is_not_raft_is_not_also_called_raft_with_an_option() {
+    let mut run = RunOption::PreVote.toggled_in(&Run::newcomer().into_new_run());
+    run.protocol.switch("one_vote", /* is_on */ false);
+    assert_eq!(Sandbox::linked(&run).stage_notice(), "not Raft: 1 rule disabled\nwith PreVote");
+}

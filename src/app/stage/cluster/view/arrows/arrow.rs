@@ -1,6 +1,5 @@
 //! The arrow of one message in the cluster view. It grows along a fixed [`Route`] as the message travels.
 
-use super::labels::Attention;
 use super::route::{Lane, Route};
 use crate::app::stage::cluster::view::layout::SceneLayout;
 use crate::app::stage::cluster::view::messages::Flight;
@@ -52,12 +51,11 @@ impl Arrow {
     /// An arrow without a mark. `None` if one end is a client that is not drawn.
     pub(super) fn new(
         flight: Rc<Flight>,
-        attention: &Attention,
+        emphasis: Emphasis,
         lane: Lane,
         scene: &Scene,
         layout: &SceneLayout,
     ) -> Option<Self> {
-        let (emphasis, recedes) = (attention.emphasis(&flight), attention.recedes(&flight, scene));
         let route_between = |from, to| Route::new(scene, layout, from, to, lane.index);
         let route = if lane.is_left {
             route_between(flight.to, flight.from)?.reversed()
@@ -85,7 +83,7 @@ impl Arrow {
             mark,
             label: None,
             emphasis,
-            recedes,
+            recedes: false,
             lane,
             initial_progress,
             nudge: 0.0,

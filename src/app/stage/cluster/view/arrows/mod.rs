@@ -94,7 +94,8 @@ impl Arrows {
                 let lane = lanes.find(|lane| {
                     taken_lanes.insert((if lane.is_left { (to, from) } else { (from, to) }, lane.index))
                 })?;
-                let mut arrow = Arrow::new(flight.clone(), &details.attention, lane, scene, layout)?;
+                let mut arrow = Arrow::new(flight.clone(), details.attention.emphasis(flight), lane, scene, layout)?;
+                arrow.recedes = details.attention.recedes(flight, scene);
                 if let Some(previous_arrow) = previous_arrow.filter(|_| details.is_playing) {
                     (arrow.nudge, arrow.is_settled) = (previous_arrow.nudge, true);
                 }

@@ -5,7 +5,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
-import { act, ask, button, deliverAll, elect, finishAnimations, forceTimeout, inspector, pass, until } from "./browser.mjs";
+import { act, ask, button, deliverAll, elect, finishAnimations, forceTimeout, inspector, menu, pass, until } from "./browser.mjs";
 import { assertLayout, isSampled } from "./layout-cases.mjs";
 import { findCrossedWords, findFaults, findStageFaults, nodePlaces } from "./layout.mjs";
 import { LINKS, openScenario, scenario, setUp } from "./visitor.mjs";
@@ -39,7 +39,6 @@ const PANELS = {
   quorums: ".legend .statement",
   states: ".state-diagram .state rect",
   sequence: ".diagram .lifeline",
-  threads: EXECUTOR,
   executor: EXECUTOR,
   modes: EXECUTOR,
 };
@@ -62,7 +61,7 @@ const figures = new Map();
 async function figure(t, name, lang) {
   if (!figures.has(name + lang)) {
     const list = await visit(t, `?lang=${lang}`);
-    await menu(list, lang === "en" ? "New cluster" : "@@");
+    await menu(list, lang === "en" ? "New cluster" : "新建集群");
     figures.set(name + lang, await list.getByRole("link", { name: read(`lessons/${lang}.json`)[name].title }).evaluate((link) => link.hash));
     await list.close();
   }

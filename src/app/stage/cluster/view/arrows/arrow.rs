@@ -31,6 +31,8 @@ pub struct Arrow {
     pub mark: Mark,
     pub label: Option<Label>,
     pub(crate) emphasis: Emphasis,
+    /// Whether it is drawn faintly and without a mark, because it would distract from the other messages.
+    pub(crate) recedes: bool,
     /// Which of the parallel routes between its two nodes it takes.
     pub(super) lane: Lane,
     /// The part of the route that it covers when its message is sent.
@@ -81,6 +83,7 @@ impl Arrow {
             mark,
             label: None,
             emphasis,
+            recedes: false,
             lane,
             initial_progress,
             nudge: 0.0,

@@ -5,7 +5,7 @@ import { test } from "node:test";
 import { WITH_DRAWING, axeViolations } from "./axe.mjs";
 import { button, headline, menu, pass, position } from "./browser.mjs";
 import { DEVICES, centreOf, clickerOf } from "./pointer.mjs";
-import { SPLIT_VOTE_NOTE, setUp } from "./visitor.mjs";
+import { FIGURE_8_NOTE, SPLIT_VOTE_NOTE, setUp } from "./visitor.mjs";
 
 const visit = setUp();
 const NOTE = "A majority is enough to replace a leader.";
@@ -104,4 +104,10 @@ test("the first page's Kafka link shows the executor's lesson, on a phone too", 
   await page.locator("#kraft-lessons:focus").waitFor();
   const { y, height } = await page.getByRole("link", { name: /event executor/ }).first().boundingBox();
   assert.ok(y > 0 && y + height <= DEVICES.phone.viewport.height);
+});
+
+test("an embed of the usual size shows its whole table", async (t) => {
+  const page = await visit(t, `?embed${FIGURE_8_NOTE}`, { viewport: { width: 640, height: 460 } });
+  const hidden = await page.locator(".node-table").evaluate((table) => [table.scrollWidth - table.clientWidth, table.scrollHeight - table.clientHeight]);
+  assert.deepEqual(hidden, [0, 0]);
 });

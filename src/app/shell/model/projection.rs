@@ -37,8 +37,8 @@ impl Page {
         let [main_scene, compared_scene] = [Side::Main, Side::Compared].map(|side| self.source().scene(side));
         self.scene = main_scene;
         project_narrated_messages(self);
-        let groups_repeats = self.source().controls().groups_repeats;
-        self.playback.is_simple_sandbox = groups_repeats;
+        let is_simple_sandbox = self.source().controls().is_simple_sandbox;
+        self.playback.is_simple_sandbox = is_simple_sandbox;
         self.playback.shows_moves = self.context().has_authors_moves();
         if let Some(session) = self.runs.session() {
             let (generation, _) = self.runs.generation();

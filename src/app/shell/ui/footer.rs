@@ -87,7 +87,9 @@ pub fn footer(
             if has_options {
                 <SpeedMenu pace={page.playback.pace()} {is_adaptive} send={on_time.clone()} />
             }
-            <div class="track">
+            <div
+                class="track"
+            >
                 if has_options {
                     <span
                         class={classes!("clock", is_clock_idle.then_some("idle"))}

@@ -11,6 +11,7 @@ use crate::app::stage::cluster::view::lines::{line_width, wrap};
 use crate::app::stage::cluster::view::placement::{Point, distance, float, interpolate};
 use crate::app::stage::cluster::view::scene::Scene;
 use std::f64::consts::TAU;
+use std::ops::RangeInclusive;
 
 pub const LINES_MAX: usize = 9;
 const FONT_REM: f64 = 0.9375;
@@ -20,8 +21,9 @@ const PICTURE_WIDTH_MIN_PX: f64 = 416.0;
 const PADDING_REM: Point = (0.6, 0.4);
 /// In units of the font size.
 pub const LINE_HEIGHT: f64 = 1.2;
-/// The line widths that are tried, in units of the font size.
-const LINE_WIDTHS: std::ops::RangeInclusive<u8> = 7..=34;
+/// The line widths that are tried, in units of the font size. A heading alone can be narrower without getting tall.
+const LINE_WIDTHS: RangeInclusive<u8> = 9..=34;
+const HEADING_WIDTHS: RangeInclusive<u8> = 4..=34;
 /// The distance between a bubble and its node's timer.
 const TAIL_REM: f64 = 0.8;
 /// The longer distances that are tried where notes or arrows are in the way.
@@ -53,8 +55,9 @@ fn tail(rect: Rect, speaker: &NodePosition, inset: f64) -> [Point; 2] {
 
 /// The narrowest heading and reason for each number of lines, the most lines first.
 fn wrappings(heading: &str, reason: Option<&str>) -> Vec<(Vec<String>, Vec<String>)> {
+    let widths = if reason.is_some() { LINE_WIDTHS } else { HEADING_WIDTHS };
     let reason_lines = |width: u8| reason.map(|reason| wrap(reason, width.into())).unwrap_or_default();
-    let mut wrappings: Vec<_> = LINE_WIDTHS.map(|width| (wrap(heading, width.into()), reason_lines(width))).collect();
+    let mut wrappings: Vec<_> = widths.map(|width| (wrap(heading, width.into()), reason_lines(width))).collect();
     wrappings.retain(|(heading, reason)| heading.len() + reason.len() <= LINES_MAX);
     wrappings.dedup_by_key(|(heading, reason)| (heading.len(), reason.len()));
     wrappings

@@ -22,8 +22,8 @@ pub struct Controls {
     /// Whether there is a button that goes to the first event in which two compared branches differ.
     pub has_first_difference_button: bool,
     pub has_timeline_bar: bool,
-    /// Whether one step covers consecutive events with the same outcome, such as several rejected votes.
-    pub groups_repeats: bool,
+    /// Whether steps pass over repetition, such as several rejected votes, and over the search for a leader.
+    pub is_simple_sandbox: bool,
     /// Whether the lesson's [card](crate::app::stage::chapter::model::content::Card) has the playback controls, instead
     /// of the footer.
     pub hides_footer: bool,

@@ -245,3 +245,20 @@ fn a_moment_has_one_headline_one_sentence_and_one_subject() {
         }
     }
 }
+
+#[test]
+fn one_escape_closes_why_whatever_else_is_open() {
+    use crate::app::panels::why::model::WhyMsg;
+    use crate::app::shell::model::shortcuts::{Key, Shortcut, key_message};
+    use crate::app::stage::run::model::view_state::{Overlay, ViewMsg};
+    let refused_press = Effect::Toolbar(ToolbarMsg::DeliverAll);
+    for effect in [refused_press, Effect::View(ViewMsg::Select(Some(Selected::Node(ReplicaId(1)))))] {
+        let mut sandbox = Sandbox::elected(Family::PAPER);
+        sandbox.visit.send(PageMsg::Why(WhyMsg::Open));
+        sandbox.visit.send(effect);
+        assert_eq!(sandbox.visit.page.view_state.overlay(), Overlay::Why);
+        let escape = key_message(&sandbox.visit.page, Key::Shortcut(Shortcut::Escape)).unwrap();
+        sandbox.visit.send(escape);
+        assert_eq!(sandbox.visit.page.view_state.overlay(), Overlay::None);
+    }
+}

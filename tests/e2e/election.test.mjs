@@ -51,7 +51,7 @@ for (const [name, device] of Object.entries(DEVICES)) {
     await pointer.drag(await arrow(page, 4, 1), await centreOf(node(page, 1)));
     assert.equal(await currentStep(page), "Node 1 voted for node 4");
     for (const screen of ["election", "sandbox"]) {
-      const step = screen === "election" ? "Node 4 timed out" : "Node 2 timed out";
+      const step = screen === "election" ? "Node 4 timed out" : "Nodes 2 and 4 timed out";
       if (screen === "sandbox") await pointer.select(page.getByRole("link", { name: "Open in sandbox" }));
       if (device.hasTouch) {
         await pointer.select(button(page, "All steps"));
@@ -94,7 +94,7 @@ test("the keyboard completes an election without losing the focus, and axe finds
   }
   assert.equal(await headline(page), "Node 3 is the leader of term 1.");
   await page.keyboard.press("Control+z");
-  await page.getByRole("heading", { name: /^Node 3 has 1 of the 3 votes/ }).waitFor();
+  await page.getByRole("heading", { name: /^Node 3 has 2 of the 3 votes/ }).waitFor();
   await page.locator(".past-steps [aria-current]").press("ArrowDown");
   await page.keyboard.press("Enter");
   await page.locator(".past-steps [aria-current]", { hasText: "Node 3 got node 5’s vote" }).waitFor();

@@ -74,20 +74,21 @@ for (const [name, launch] of Object.entries(engines)) {
       const first = await leads(page, words);
       await ask(page, "pause");
       await crash(page, first, words.crash);
+      await press(page, "button", words.undo);
+      // WebKit's driver returns before the page has handled the click.
+      await wait("the undo", () => page.run("() => !document.querySelector('.node.down')"));
+      assert.equal(await leads(page, words), first);
+      await crash(page, first, words.crash);
       await ask(page, "play");
       const second = await leads(page, words);
       assert.notEqual(second, first);
       // While the run plays, the narration can move a button between aiming and clicking.
       await ask(page, "pause");
-      await press(page, "button", words.undo);
-      // WebKit's driver returns before the page has handled the click.
-      await wait("the undo", () => page.run("() => !document.querySelector('.node.down')"));
-      assert.equal(await leads(page, words), first);
-      await choose(page, first, words.write);
+      await choose(page, second, words.write);
       await ask(page, "play");
       await wait("the write", async () => (await headline(page)).startsWith(words.done));
       await ask(page, "pause");
-      await choose(page, first, words.cut);
+      await choose(page, second, words.cut);
       await ask(page, "play");
       await wait("two leaders", async () => words.two.test(await headline(page)));
       await ask(page, "pause");

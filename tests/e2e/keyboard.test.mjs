@@ -63,7 +63,7 @@ test("the keyboard alone follows the tour, steps through an election, shares it 
   await select(node(page, 3), "[data-node='3']", /^Node 3 has 1 of the 3 votes.*\n.*\nSelect an arrow.*\nNode 3: “I’ve timed out.*$/);
   await select(button(page, /from Node 3 to Node 5/), ".message.answer", /^.*\nSelect an arrow to deliver its message\.\nNode 5: “Node 3 gets my vote.*$/);
   // The instruction stays the same, and is not repeated.
-  await press(page, "Enter", ".message.ask", /^(?!.*Select).*\nNode 3: “I haven’t won yet.*$/);
+  await press(page, "Enter", ".message.ask", /^Node 3 has 2 of the 3 votes.*\n(?!.*Select).*\nNode 3: “I haven’t won yet.*$/);
   await press(page, "Enter", ".message.answer", /^.*\nNode \d: “Node 3 gets my vote.*$/);
   await press(page, "Enter", ".message", /^Node 3 is the leader.*\n.*\n.*\nNode 3: “I’ve won.*$/);
 

@@ -20,7 +20,7 @@ for (const [name, device] of Object.entries(DEVICES)) {
     await select([x + width / 2, y + height]);
     assert.equal(await page.locator(".move-name").textContent(), "Node 5 crashed");
     assert.deepEqual(await logs(page), ["1 1", "1 1", "1", "1", "1 2"]);
-    assert.equal(await page.getByRole("timer").textContent(), "0.000 s");
+    assert.equal(await page.locator(".clock").textContent(), "0.000 s");
     const playhead = await page.locator(".time .now").boundingBox();
     assert.ok(Math.abs(playhead.x + playhead.width / 2 - x - width / 2) < 1);
   });

@@ -54,7 +54,8 @@ test("the leader crashes, and the next one is elected; undo brings it back", asy
   const second = await elect(page);
   assert.notEqual(second, first);
   assert.equal(await headline(page), `Node ${second} is the new leader.`);
-  await button(page, "Undo the crash").click();
+  assert.equal(await button(page, "Undo the crash").count(), 0, "the crash is no longer the latest thing");
+  await page.keyboard.press("Control+z");
   assert.deepEqual(await leaders(page), [`Node ${first}, leader, term 1`]);
   await it.done();
 });

@@ -94,7 +94,7 @@ test("a phone shows every row throughout a contested election", async (t) => {
 });
 
 for (const viewport of [LAPTOP, PHONE, { width: 844, height: 340 }]) {
-  test(`a shared question shows every row, and the controls only after Continue: ${viewport.width}`, async (t) => {
+  test(`a shared question shows every row, the playback buttons with its answer, and the tools on request: ${viewport.width}`, async (t) => {
     const page = await show(t, QUESTION, viewport);
     const [place, controls] = [await boxes(page, STAGE), page.locator(":is(.tools, .transport):visible")];
     const check = async () => {
@@ -104,11 +104,13 @@ for (const viewport of [LAPTOP, PHONE, { width: 844, height: 340 }]) {
     await check();
     await button(page, "See what happens").click();
     await check();
-    await until(page, "the answer", () => button(page, "Continue").isVisible());
-    await check();
-    await button(page, "Continue").click();
+    await until(page, "the answer", () => button(page, "Open in sandbox").isVisible());
+    for (const selector of [ROWS, LEGEND]) await assertInView(page, selector);
+    assert.equal(await controls.count(), 1);
+    // A phone on its side has no height to reserve for the playback buttons.
+    if ([LAPTOP, PHONE].includes(viewport)) assert.deepEqual(await boxes(page, STAGE), place);
+    await button(page, "Open in sandbox").click();
     assert.equal(await controls.count(), 2);
-    if (viewport === LAPTOP) assert.deepEqual(await boxes(page, STAGE), place);
   });
 }
 

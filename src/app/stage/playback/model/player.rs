@@ -153,6 +153,8 @@ pub struct PlaybackState {
     speed_us_per_ms: f64,
     /// Whether the last command moved by one event, which the narration then describes.
     is_single: bool,
+    /// Whether playback has gone on without a stop since the user's last action.
+    pub(crate) follows_action: bool,
     /// Whether every event on the way to a position must be seen.
     pub(crate) forbids_fast_forward: bool,
     last_skip: Option<Skip>,
@@ -241,6 +243,7 @@ impl PlaybackState {
     /// Stops playback, a skip, a round or a glide.
     pub const fn stop(&mut self) {
         self.drive = Drive::Paused;
+        self.follows_action = false;
         self.recorded_wave = None;
         self.callout_pauses.pause_position = None;
         self.speed_us_per_ms = 0.0;
@@ -271,6 +274,7 @@ impl PlaybackState {
     pub(crate) fn pause_after_action(&mut self, session: &Session) {
         self.pause_to_look();
         self.end_watching();
+        self.follows_action = self.is_playing();
         self.callout_pauses.shown_decisions.clear();
         if self.callout_pauses.is_enabled && self.is_active() {
             self.pause_for_callout(session);

@@ -62,14 +62,15 @@ impl<'a> RunContext<'a> {
         if session.is_last_edit_ahead() { session.last_past_act().map(|(edit, _)| edit) } else { session.to_undo() }
     }
 
-    /// That edit, while nothing has happened since it. Only then does the narration offer *Undo*.
+    /// That edit, while nothing has happened since it. Only then does the narration offer *Undo*. An action during
+    /// playback stays fresh until that stops, because the button would otherwise vanish at once.
     pub(crate) fn fresh_edit(self) -> Option<&'a Edit> {
         let (session, edit) = self.session.zip(self.to_undo())?;
         let is_fresh = match edit {
             Edit::Act(_) => session.past_actions().last().is_some_and(|action| action.step + 1 == session.begun()),
             _ => session.undo_position() == Some(session.position()) || self.playback.is_after_skip(session.position()),
         };
-        is_fresh.then_some(edit)
+        (is_fresh || self.playback.follows_action).then_some(edit)
     }
 
     /// The settings of the current run, without its actions.

@@ -50,6 +50,16 @@ fn undo_is_offered_only_directly_after_its_move() {
         sandbox.go_to(after_crash);
         assert!(is_offered(&sandbox));
 
+        sandbox.visit.send(Effect::Playback(PlaybackMsg::PlayPause));
+        sandbox.visit.send(Effect::perform([Command::Crash { replica: ReplicaId(1), keep_unflushed: false }]));
+        let after_second_crash = sandbox.session().position();
+        while sandbox.session().position() == after_second_crash {
+            sandbox.visit.send(PageMsg::Tick(250.0));
+        }
+        assert!(is_offered(&sandbox), "while playback goes on");
+        sandbox.visit.send(Effect::Playback(PlaybackMsg::PlayPause));
+        assert!(!is_offered(&sandbox));
+
         sandbox.visit.send(Effect::Playback(PlaybackMsg::Until(Condition::Next(Jump::Election))));
         sandbox.watch();
         assert!(is_offered(&sandbox), "a skip can be undone too");

@@ -196,7 +196,7 @@ pub fn NarrationPanel(props: &NarrationPanelProps) -> Html {
                     </Button>
                 }
                 if props.is_for_reader && !props.withholds_controls {
-                    <Button class="open-tools" onclick={on_effect.reform(|_| Effect::View(ViewMsg::OpenTools))}>
+                    <Button onclick={on_effect.reform(|_| Effect::View(ViewMsg::OpenTools))}>
                         { label!("page-open-in-sandbox") }
                     </Button>
                 }

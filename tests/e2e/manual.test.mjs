@@ -98,9 +98,9 @@ for (const [name, url] of [["site", ""], ["single file", `${root}raftwerk.html`]
   test(`the places of the ${name} link to the manual, and Help gives the version`, async (t) => {
     const page = await visit(t, url, { real: true });
     const links = page.getByRole("navigation", { name: "Manual" });
-    for (const [place, target] of [["Lessons", "teaching"], ["Practice", "practice"], ["What if?", "what-if"], ["Help", "guide"]]) {
+    for (const [place, target] of [["Lessons", "teaching"], ["Practice", "homework"], ["What if?", "what-if"], ["Help", "guide"]]) {
       await go(page, place);
-      await links.locator(`[href$="manual/${target}.html"]`).waitFor();
+      await links.locator(`[href*="manual/${target}.html"]`).first().waitFor();
     }
     await page.getByText(`Raftwerk version ${JSON.parse(read("../../package.json", import.meta.url)).version}`).waitFor();
     await go(page, "Check logs");

@@ -34,7 +34,7 @@ pub(crate) fn release_dir(
   raftwerk-{VERSION}.html           the whole site as one file
   raftwerk-page-{VERSION}.tar.gz    the static site; see docs/guides/hosting.md
   raftwerk-{VERSION}-TARGET.tar.gz  the command, for this system
-  raftwerk-{VERSION}.tgz            the npm package: `npm publish ./release/raftwerk-{VERSION}.tgz`
+  raftwerk-{VERSION}.tgz            the npm package: `npm publish ./release/raftwerk-{VERSION}.tgz`, which asks for a second factor
   *.crate                       the crates
 
 To publish the crates, run these in release/source/. crates.io accepts only five new crates at once, so wait ten minutes

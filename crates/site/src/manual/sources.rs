@@ -1,7 +1,7 @@
 //! Reads `docs/` for publication on the site or in the npm package, and rewrites its links.
 //!
 //! A page is published without its section's folder, so `reference/api.md` becomes `api.md`. A link to a source file
-//! would be dead there, so it becomes text.
+//! would be dead there, so it becomes text. The maintainers' pages count as source files.
 
 use super::markdown::{is_external, parse};
 use crate::files::Site;
@@ -10,7 +10,8 @@ use pulldown_cmark::{Event, Tag};
 use std::path::Path;
 
 /// The folders of `docs/` that published paths omit, so that a page keeps its URL in any section.
-const SECTIONS: [&str; 3] = ["guides/", "reference/", "maintaining/"];
+const SECTIONS: [&str; 2] = ["guides/", "reference/"];
+const MAINTAINERS_SECTION: &str = "maintaining/";
 
 /// The published path of a file in `docs/`.
 fn published_path(name: &str) -> &str {
@@ -23,7 +24,7 @@ pub fn with_published_links(text: &str) -> String {
 }
 
 /// Rewrites a `link` of `page` for publication, given the path in the repository to which it leads (`target`). In
-/// `guides/guide.md`, `../reference/interface.md#tabs` becomes `interface.md#tabs`.
+/// `guides/guide.md`, `../reference/raft.md#disks` becomes `raft.md#disks`.
 fn relink(page: &str, target: &str, link: &str) -> String {
     let path =
         target.strip_prefix("docs/").map_or_else(|| format!("../{target}"), |name| published_path(name).to_owned());
@@ -48,7 +49,8 @@ fn resolve(page: &str, link: &str) -> String {
 /// The Markdown pages and the files that they use, by their published paths. A link out of `docs/` becomes text, unless
 /// `is_shipped` accepts its target.
 pub(super) fn read(root: &Path, is_shipped: impl Fn(&str) -> bool) -> Result<Site> {
-    let (source_docs, mut published_docs) = (Site::read(&root.join("docs"))?, Site::default());
+    let (mut source_docs, mut published_docs) = (Site::read(&root.join("docs"))?, Site::default());
+    source_docs.files.retain(|name, _| !name.starts_with(MAINTAINERS_SECTION));
     for (page, content) in source_docs.files.iter().filter(|(name, _)| name.ends_with(".md")) {
         let (source, mut published_text, mut copied_up_to) = (str::from_utf8(content)?, String::new(), 0);
         for (event, range) in parse(source).into_offset_iter() {
@@ -101,18 +103,14 @@ mod tests {
     use super::*;
 
     #[test]
-    fn pages_and_their_links_keep_the_paths_that_were_published() {
+    fn the_user_pages_are_published_without_their_folders_and_the_maintainers_pages_not_at_all() {
         let published_docs =
             read(&Path::new(env!("CARGO_MANIFEST_DIR")).join("../.."), |path| path == "index.html").unwrap();
         let text = |name: &str| str::from_utf8(&published_docs.files[name]).unwrap();
         assert!(text("README.md").contains("](api.md)") && text("README.md").contains("](../index.html?lesson="));
-        assert!(
-            text("guide.md").contains("](interface.md#tabs)") && text("guide.md").contains("](pictures/sandbox.png)")
-        );
-        assert!(text("tutorials/class.md").contains("](../hosting.md)"));
-        assert!(
-            published_docs.files.contains_key("development.md")
-                && published_docs.files.contains_key("scenario.schema.json")
-        );
+        assert!(text("guide.md").contains("](parameters.md") && text("guide.md").contains("](pictures/sandbox.png)"));
+        assert!(text("tutorials/lab.md").contains("](../logs.md"));
+        assert!(published_docs.files.contains_key("scenario.schema.json"));
+        assert!(published_docs.files.keys().all(|name| !name.ends_with("development.md")));
     }
 }

@@ -43,7 +43,7 @@ function withFewColours(screenshot) {
 /** The steps of a picture that only needs these clicks. */
 const clicking = (...targets) => async (page) => (await clickerOf(page))(...targets);
 
-const teaching = manualPage("tutorials/class.md");
+const [teaching, homework] = ["teaching", "homework"].map((name) => manualPage(`guides/${name}.md`));
 
 /** The URL, the steps, and options: the size if it is not that of a laptop, and a `clip` or an `element` to crop to. */
 const PICTURES = {
@@ -75,7 +75,7 @@ const PICTURES = {
     clip: { x: 346, y: 100, width: 1010, height: 494 },
   }],
   "lecture": [teaching.link("the lecture").replace("#", "&step=16#"), (page) => button(page, "Skip to the question").click(), { height: 720 }],
-  "grades": [teaching.link("the homework"), async (page) => {
+  "grades": [homework.link("the homework"), async (page) => {
     const result = await answerHomework(page);
     await page.goto(`${page.url()}&collect`);
     await grade(page, [result]);

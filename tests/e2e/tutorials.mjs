@@ -16,6 +16,8 @@ export function manualPage(name) {
   const prose = text.replace(/\s+/g, " ");
   return {
     text,
+    /** The contents of the code blocks in this language. @param {string} language */
+    blocks: (language) => text.split(`\`\`\`${language}\n`).slice(1).map((rest) => rest.split("```")[0]),
     /** The target of a link to the application, relative to the site. @param {string} label */
     link: (label) => prose.split(`[${label}](`)[1].split(")")[0].replace(/^(\.\.\/)+/, ""),
     /**
@@ -76,7 +78,7 @@ async function electThreeLeaders(page) {
 export async function answerHomework(page) {
   await page.getByLabel("Student id").fill("demo");
   await button(page, "Start").click();
-  await manualPage("tutorials/class.md").shows(page, "Problem 1");
+  await manualPage("guides/homework.md").shows(page, "Problem 1");
   for (const [kind, answer] of ANSWERS) {
     await submit(page, kind, answer);
     await button(page, "Next problem").click();

@@ -1,16 +1,17 @@
-// Follows the tutorials as a new user. Links, quotations, the timetable and the iframe come from their Markdown.
+// Follows the tutorials as a new user. Links, quotations, the timetable and the examples come from their Markdown.
 
 import assert from "node:assert/strict";
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
 import { pathToFileURL } from "node:url";
-import { action, button, forceTimeout, leaders, names, node, pass, position, ready, until } from "./browser.mjs";
+import { submit } from "./answer.mjs";
+import { action, button, forceTimeout, leaders, names, node, pass, position, ready, site, until } from "./browser.mjs";
 import { grade } from "./grading.mjs";
 import { DEVICES, clickerOf } from "./pointer.mjs";
 import { answerHomework, chooseLog, manualPage } from "./tutorials.mjs";
-import { download, setUp } from "./visitor.mjs";
+import { download, dropFile, setUp } from "./visitor.mjs";
 
 /** @typedef {import("playwright-core").Page} Page */
 
@@ -18,7 +19,15 @@ const visit = setUp();
 const NEW_USER = { lessons: true, reducedMotion: "reduce" };
 const ON_LAPTOP = { ...DEVICES.laptop, lessons: true };
 const REAL_TIME = { ...NEW_USER, real: true };
-const [election, teaching, lab] = ["election", "class", "lab"].map((name) => manualPage(`tutorials/${name}.md`));
+const [election, lab] = ["election", "lab"].map((name) => manualPage(`tutorials/${name}.md`));
+const [teaching, homework, embedding] = ["teaching", "homework", "embed"].map((name) => manualPage(`guides/${name}.md`));
+const [runFrame, clusterFrame, hostScript] = embedding.blocks("html");
+
+/** Opens a page with this HTML in the site's root, so that the examples' address can become "./". */
+function visitHost(t, html) {
+  const body = html.replace("https://raftwerk.example/", "./");
+  return visit(t, "host", { ...REAL_TIME, before: (it) => it.route("**/host", (route) => route.fulfill({ body, contentType: "text/html" })) });
+}
 
 /** Presses a key until the lecture ends, and returns each card. @param {Page} page */
 async function present(page, key = "PageDown") {
@@ -169,14 +178,52 @@ test("the lecture fits a projector, follows its timetable, and plays offline fro
   assert.equal((await page.locator("#link").inputValue()).split("?")[1], teaching.link("the lecture").split("?")[1]);
 });
 
+test("every lesson that the teaching guide names exists [quick]", () => {
+  const lists = teaching.text.split("## Choose lessons")[1].split("## In class")[0];
+  const practiceKinds = homework.text.match(/(?<=\| `)\w+(?=` \|$)/gm);
+  const ids = [...lists.matchAll(/`([a-z-]+)`/g)].map(([, id]) => id).filter((id) => !practiceKinds.includes(id));
+  assert.ok(ids.length > 30);
+  assert.deepEqual(ids.filter((id) => !existsSync(join(site, `read/en/${id}.html`))), []);
+});
+
+test("the teaching guide's link for a class presents its lesson", async (t) => {
+  const page = await visit(t, teaching.link("`?lesson=two-leaders&projector&answers=off`"), REAL_TIME);
+  await page.locator(".lesson").waitFor();
+  await button(page, "Exit").waitFor();
+});
+
+test("the example of a walkthrough file plays", async (t) => {
+  const [file] = manualPage("guides/walkthroughs.md").blocks("json");
+  const [first, task, question] = JSON.parse(file).steps;
+  const page = await visit(t);
+  const shows = (text) => until(page, text, () => page.getByText(text).first().isVisible());
+  await dropFile(page, file);
+  await shows(first.note);
+  assert.equal(await page.getByText("This walkthrough includes").count(), 0);
+  for (const { note } of [task, question]) {
+    await pass(page, 400);
+    await page.keyboard.press("PageDown");
+    await shows(note);
+  }
+  await page.keyboard.press("2");
+  await shows(question.explanation);
+  assert.match(await page.locator(".choices .so").textContent(), /^Node 4/);
+});
+
+test("the example of a practice problem has the answer that the guide gives", async (t) => {
+  const page = await visit(t, homework.link("RequestVote problem 7"), REAL_TIME);
+  await submit(page, "vote", [[1], [4]]);
+  await homework.shows(page, "Your answer");
+});
+
 test("the homework is answered, handed in and graded", async (t) => {
-  const student = await visit(t, teaching.link("the homework"), REAL_TIME);
+  const student = await visit(t, homework.link("the homework"), REAL_TIME);
   const result = await answerHomework(student);
   const page = await student.context().newPage();
   await page.goto(new URL("?assignment", student.url()).href);
-  await page.getByLabel("Paste its link for students").fill(new URL(teaching.link("the homework"), student.url()).href);
+  await page.getByLabel("Paste its link for students").fill(new URL(homework.link("the homework"), student.url()).href);
   await button(page, "Collect results").click();
-  assert.equal((await page.getByLabel("Link for students").inputValue()).split("?")[1], teaching.link("the homework").split("?")[1]);
+  assert.equal((await page.getByLabel("Link for students").inputValue()).split("?")[1], homework.link("the homework").split("?")[1]);
   assert.deepEqual(await grade(page, [result]), { demo: 8 });
   await page.getByRole("region", { name: "By rule" }).waitFor();
   assert.match(String((await download(page, "Download CSV: By student")).bytes), /demo"+,8,9,1,2,2,2,1,/);
@@ -185,7 +232,7 @@ test("the homework is answered, handed in and graded", async (t) => {
 });
 
 test("nothing covers the homework's instructions in a low window", async (t) => {
-  const page = await visit(t, teaching.link("the homework"), { ...REAL_TIME, viewport: { width: 1000, height: 560 } });
+  const page = await visit(t, homework.link("the homework"), { ...REAL_TIME, viewport: { width: 1000, height: 560 } });
   await page.getByLabel("Student id").fill("demo");
   await button(page, "Start").click();
   await button(page, /^Problem 7/).click();
@@ -196,13 +243,18 @@ test("nothing covers the homework's instructions in a low window", async (t) => 
   }));
 });
 
+test("the embedded run has two leaders, and the example script steps it", async (t) => {
+  const page = await visitHost(t, runFrame + hostScript);
+  await embedding.shows(page, "Event 37");
+  assert.equal(await page.frameLocator("iframe").locator(".node[aria-label*=', leader,']").count(), 2);
+});
+
 test("the iframe has RaftScope's size and actions", async (t) => {
-  const body = teaching.text.match(/<iframe.*<\/iframe>/s)[0].replace("https://raftwerk.example/", "./");
-  const page = await visit(t, "host", { ...REAL_TIME, before: (it) => it.route("**/host", (route) => route.fulfill({ body, contentType: "text/html" })) });
+  const page = await visitHost(t, clusterFrame);
   const frame = page.frameLocator("iframe");
   await ready(frame);
   await button(frame, "Play").click();
-  await teaching.shows(frame, "Node 1 is the leader");
+  await embedding.shows(frame, "Node 1 is the leader");
   await button(frame, "Write").click();
   await frame.locator(".slot > .committed").nth(4).waitFor();
   await button(frame, "Pause").click();

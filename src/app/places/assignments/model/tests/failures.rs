@@ -78,8 +78,8 @@ fn an_earlier_assignment_reports_no_failed_attempts() {
 
 #[test]
 fn the_ready_homework_counts_failures_and_its_challenge_takes_several_actions() {
-    let tutorial = std::fs::read_to_string("docs/tutorials/class.md").unwrap();
-    let code = tutorial.split("&assignment=").nth(1).unwrap().split(')').next().unwrap();
+    let guide = std::fs::read_to_string("docs/guides/homework.md").unwrap();
+    let code = guide.split("&assignment=").nth(1).unwrap().split(')').next().unwrap();
     let homework = Assignment::from_code(code).unwrap();
     assert_eq!(homework.format, ChallengeFormat::WithFailures);
     let challenge =

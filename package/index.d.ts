@@ -26,7 +26,7 @@ export function hunt(options?: Wanted & Work<{ events: bigint; runs: bigint }>):
  */
 export function shrink(run: Simulation, options?: { condition?: Condition } & Work<{ acts: number }>): Promise<Simulation>;
 
-/** The situation that each trial of an experiment simulates. See `docs/experiments.md` in this package. */
+/** The situation that each trial of an experiment simulates. See `docs/methods.md` in this package. */
 export type Preset = "cold_start" | "leader_crash" | "steady_writes" | "lossy_network" | "log_repair" | "figure_16" | "current_moment";
 
 /** One of the clusters that an experiment compares, described by how it differs from the scenario. */
@@ -68,7 +68,8 @@ export type Measure = "leaderless_ms" | "terms" | "candidates" | "commit_latency
 /**
  * The statistics of one setting. A measure is `null` if the preset does not use it, or if no trial recorded it.
  * `limited` is the share of trials that reached the limit on time or events, and `violated` the share that violated a
- * safety property.
+ * safety property. `one_candidate` is the share that had only one candidate, and `split_vote` the share that had a
+ * split vote.
  */
 export interface SettingResult extends Record<Measure, Distribution | null>, Record<"limited" | "violated" | "one_candidate" | "split_vote", Share> {
   setting: Setting;
@@ -120,8 +121,12 @@ export interface ExperimentReport {
 
 /**
  * Simulates one situation (the preset) with many seeds, and compares up to six settings. By default, it uses five Raft
- * nodes, the preset `leader_crash` and 1,000 trials per setting. `progress` receives the number of finished trials
- * (`played`) and their `total`.
+ * nodes with election timeouts of 1 to 2 s, the preset `leader_crash` and 1,000 trials per setting, with seeds from 0.
+ * `progress` receives the number of finished trials (`played`) and their `total`.
+ *
+ * The preset `current_moment` starts each trial from the scenario's current state. It discards the messages in flight
+ * unless you pass `keep_messages`. It also draws new election timeouts, but `keep_timers` keeps those that you set or
+ * moved with a command such as `set_timeout`.
  */
 export function experiment(
   options?: { scenario?: Scenario; preset?: Preset; trials?: number; seed?: number; settings?: Setting[] }

@@ -139,6 +139,7 @@ pub struct Simulation {
 #[wasm_bindgen]
 impl Simulation {
     /// Opens a scenario at its saved position. Without a scenario, creates five Raft nodes before their first election.
+    /// They have the timeouts and the seed of the page's sandbox, but use pipelining and append no no-op entries.
     ///
     /// Throws a `RaftwerkError` if the scenario is invalid. The error's `path` names the field.
     #[wasm_bindgen(constructor)]
@@ -409,7 +410,8 @@ impl Simulation {
         to_js(&run_to_wire(&self.session.run()))
     }
 
-    /// Returns a URL that opens the run at the current position. `base` is the address of the page.
+    /// Returns a URL that opens the run at the current position. `base` is the address of the page, by default
+    /// `https://raftwerk.example/`.
     #[must_use]
     pub fn link(&self, base: Option<String>) -> String {
         let base = base.unwrap_or_else(|| "https://raftwerk.example/".into());
@@ -419,7 +421,7 @@ impl Simulation {
     }
 
     /// Returns the events numbered `from` to `to` as the text of a Mermaid sequence diagram. A negative `from` counts
-    /// back from `to`.
+    /// back from `to`. Mermaid renders the text only if it is within its setting `maxTextSize`, by default 50,000.
     ///
     /// Throws a `RaftwerkError` if a position is not an integer, or if the range exceeds 10,000 events.
     pub fn mermaid(&self, from: Whole, to: Whole) -> Result<String, JsValue> {

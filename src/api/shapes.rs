@@ -75,6 +75,9 @@ pub struct Options {
 #[derive(Serialize, Tsify)]
 #[tsify(missing_as_null)]
 pub struct Stopped {
+    /// `condition`: the condition holds. `events`: the call has run `maxEvents` events. `time`: the clock has reached
+    /// `until`. `violation`: a safety property was violated during this call. `end`: no event is pending, or the run
+    /// has reached its limit of 10,000,000 events.
     #[tsify(type = "\"condition\" | \"events\" | \"time\" | \"violation\" | \"end\"")]
     pub reason: &'static str,
     #[tsify(type = "Big")]
@@ -82,6 +85,9 @@ pub struct Stopped {
 }
 
 /// A question for `ask` about the current state. `offset` is a Raft index from 1, or a KRaft offset from 0.
+///
+/// If nodes hold different entries at `offset`, the answer is about the committed one. If there is none, it is about
+/// the leader's entry or, failing that, the entry with the latest term.
 #[derive(Deserialize, Tsify)]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 #[expect(clippy::enum_variant_names, reason = "these are the questions as JavaScript has them")]
@@ -299,7 +305,7 @@ pub struct Noted {
     pub node: u8,
     /// A stable code, which does not change when the text is reworded.
     pub code: String,
-    /// The values on which the decision was based.
+    /// The values on which the decision was based. Numbers of 2^53 and above are strings.
     #[tsify(type = "Record<string, unknown>")]
     pub args: Map<String, Value>,
     pub text: String,
@@ -316,7 +322,10 @@ pub struct Said {
     pub notes: Vec<Noted>,
 }
 
-/// The answer to a question.
+/// The answer to a question. If no cause was found, its code is `unknown`.
+///
+/// If too few voters are available, `args.need` is the number required. During joint consensus, the answer counts only
+/// the voters of the configuration, old or new, that lacks a majority.
 #[derive(Serialize, Tsify)]
 pub struct Reason {
     /// A stable code, which does not change when the text is reworded.
@@ -342,7 +351,9 @@ pub struct Done {
 /// The messages sent during a run, and the time with and without a leader.
 #[derive(Serialize, Tsify)]
 pub struct Costs {
-    /// The number of messages sent, by category.
+    /// The number of messages sent, by category. Raft's are `votes`, `entries and responses`, `heartbeats` and
+    /// `client requests`. KRaft's are `votes`, `BeginQuorumEpoch`, `EndQuorumEpoch`, `records`,
+    /// `fetches without records` and `client requests`.
     #[tsify(type = "Record<string, number>")]
     pub sent: BTreeMap<&'static str, u32>,
     /// Each node's total time as leader, in the order in which the nodes first led.

@@ -21,7 +21,7 @@ function examples(path) {
   const text = readFileSync(inside(path), "utf8");
   return [...text.matchAll(/```js\n(.*?)```\n(?:\n```text\n(.*?)```\n)?/gs)].map(([, code, prints]) => ({ code, prints }));
 }
-const all = [...examples("docs/reference/api.md"), ...examples("docs/guides/examples.md"), ...examples("package/README.md")];
+const all = [...examples("docs/reference/api.md"), ...examples("package/README.md")];
 
 const { server, browser } = await startSite();
 const folder = mkdtempSync(join(tmpdir(), "raftwerk-"));

@@ -12,7 +12,7 @@ use raftwerk::sim::{Durations, SyncMode};
 
 #[test]
 fn the_scenario_in_the_manual_runs() {
-    let (_, rest) = include_str!("../../../docs/reference/disks.md").split_once("```json").unwrap();
+    let (_, rest) = include_str!("../../../docs/reference/raft.md").split_once("```json").unwrap();
     let mut session = Session::from_run(Run::from_json(rest.split_once("```").unwrap().0).unwrap()).unwrap();
     wait(&mut session, 10_000_000);
     assert_eq!(session.sim().disk_settings(ReplicaId(0)).durations, syncing(2_500_000, SyncMode::Background));

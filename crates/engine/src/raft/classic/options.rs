@@ -17,6 +17,8 @@ use crate::raft::voters::Voters;
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Revision {
     /// `behaviour` 1 and 2: a leader never lowers matchIndex, so it cannot repair a follower that has lost entries.
+    /// The follower lacks them until the next election, and with pipelining the leader resends them in a growing number
+    /// of requests. Nothing else differs between the revisions.
     #[default]
     Original,
     /// `behaviour` 3: a leader resends the entries that a follower has lost.

@@ -34,17 +34,49 @@ pub enum VoterSource {
 ///
 /// Opening a saved run replays it, so a correction to the rules would change its result. Each correction therefore gets
 /// a new number, and a saved run keeps the number that it was created with. New runs use [`V4`](Self::V4), so code for
-/// a lower revision serves only to replay older runs. `docs/reference/kraft.md` lists the differences under "Older
-/// behaviours".
+/// a lower revision serves only to replay older runs.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Behaviour {
     /// The rules of the preview, the release before 1.0. They equal those of `V1`, except that a starting replica
     /// queues no update of its state machine, which changes the numbers of all later tasks. This value is used only to
     /// convert a run from that release, and is never saved.
     Preview = 0,
-    /// The rules of Raftwerk 1.0.
+    /// The rules of Raftwerk 1.0. They are those of `V2`, with these exceptions:
+    ///
+    /// - An Unattached node that already knows its leader's id stays Unattached when a message names that leader.
+    /// - After a failed pre-vote, a Prospective node returns to its leader only if its log lists that leader as a
+    ///   voter.
+    /// - The check-quorum timer does not start when a sole voter adds a second one, and does not stop when only one
+    ///   voter is left.
+    /// - An observer that does not flush its log can be added as a voter.
+    /// - After a crash, an observer that does not flush restarts from its newest snapshot only if its flushed records
+    ///   end before its log's start offset. Under later rules, it is enough that they end before that snapshot.
+    /// - If a voter fetches with a replacement disk, the leader treats the old disk as having fetched, and sends it no
+    ///   BeginQuorumEpoch.
+    /// - The wait between auto-join requests is counted from the last request, not from its response.
+    /// - A new voter must have caught up with the leader's log within the last hour. A recent Fetch is not enough.
     V1 = 1,
-    /// The rules of Raftwerk 1.1 and 1.2.
+    /// The rules of Raftwerk 1.1 and 1.2. They differ from `V4` as follows:
+    ///
+    /// - If the leader's request to an observer times out, that node cannot be added as a voter for the rest of the
+    ///   epoch.
+    /// - A leader cannot send itself ApiVersions, the request that precedes adding a voter, so a removed leader cannot
+    ///   add itself again.
+    /// - The leader tracks the progress of only one disk per node, the one that fetched last.
+    /// - In an upgradable quorum, a leader keeps the directory id that a voter has reported, even after its leadership
+    ///   ends. If the voter replaces its disk, that leader no longer counts it as a voter.
+    /// - A leader that removes itself resigns without applying the records that it has just committed. If the request
+    ///   to remove it timed out, it resigns when any later request to add or remove a voter is committed.
+    /// - A follower sends UpdateRaftVoter and auto-join requests only when it is about to fetch from the leader, in
+    ///   place of that Fetch. If such a request is due when the leader changes, the follower does not wait for another
+    ///   period.
+    /// - In an upgradable quorum, a follower whose UpdateRaftVoter was accepted sends no other in that epoch.
+    /// - A follower does not back off after a failed UpdateRaftVoter.
+    /// - An observer with auto-join asks to join even while its log is empty.
+    /// - The check-quorum timer does not count contact from a voter that has since been removed, or an UpdateRaftVoter
+    ///   in an upgradable quorum. When a sole voter adds a second one, the timer starts with its full duration.
+    /// - The bootstrap checkpoint, the initial snapshot that holds only the voter set, does not count as the leader's
+    ///   oldest snapshot.
     V2 = 2,
     /// The current rules, which are tested against Kafka 4.2.1. There is no `V3`, because the numbers are shared with
     /// the simulation of the paper's Raft, and revision 3 changed only that.

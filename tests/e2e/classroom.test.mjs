@@ -4,6 +4,7 @@ import { test } from "node:test";
 import assert from "node:assert/strict";
 import { axeViolations } from "./axe.mjs";
 import { ask, button, deliverAll, headline, menu, pass, ready, until } from "./browser.mjs";
+import { manualPage } from "./tutorials.mjs";
 import { download, dropFile, logs, setUp } from "./visitor.mjs";
 
 const visit = setUp();
@@ -57,7 +58,7 @@ test("a setting is changed without retyping the state", async (t) => {
     while ((await logs(page))[1] !== "4 6 6 6") assert.ok(sentences.push((await ask(page, "step")).sentence) < 50);
     return sentences.filter((text) => text.includes("F rejects the AppendEntries request")).length;
   };
-  await paste(page, "Leader: 4 6 6 6\nF: 4 5 5\nG: 4 6 6 6");
+  await paste(page, manualPage("guides/state-editor.md").text.match(/```text\n(.*?)\n```/s)[1]);
   assert.equal(await repair(), 3);
   await click(page, "Edit state");
   await click(page, "More options");

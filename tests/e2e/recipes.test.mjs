@@ -92,3 +92,12 @@ test("an arrow blocks its link, whose wall can be selected and healed", (t) => f
   await click("Heal");
   assert.equal(await page.locator(".link-wall").count(), 0);
 }));
+
+test("the example of the URL parameters opens a lesson in the Protocol view", async (t) => {
+  const [, label] = manualPage("reference/parameters.md").text.match(/\[(`\?.+?`)\]/);
+  const link = manualPage("reference/parameters.md").link(label);
+  assert.equal(link, `index.html${label.slice(1, -1)}`);
+  const page = await visit(t, link, { lessons: true });
+  await page.locator(".lesson").waitFor();
+  await page.locator(".tab-panel").waitFor();
+});

@@ -68,6 +68,7 @@ pub struct LoggedElection {
     /// The node that was elected. If the log ends without a leader, the last item describes that outage, and its
     /// `leader` is `null`.
     pub leader: Option<String>,
+    /// The date and the time as text, such as `2025-03-04` and `23:01:02.095`.
     pub date: Option<String>,
     pub time: Option<String>,
     /// Why the election took place, as a stable code. The package's `docs/traces.md` lists the codes.
@@ -100,6 +101,7 @@ pub struct Verdict {
     pub file: String,
     /// The line that completes the proof, counted from 1.
     pub line: u32,
+    /// The node that broke the rule.
     pub node: String,
     pub text: String,
     /// The violated rule, and its source.
@@ -177,12 +179,27 @@ impl From<HintRow> for LogHint {
 #[derive(Serialize, Tsify)]
 #[tsify(missing_as_null)]
 pub struct LogLastEvent {
-    /// A stable code, listed in the package's `docs/traces.md`.
+    /// A stable code:
+    ///
+    /// - `led`: the last line that shows the node as the leader.
+    /// - `heard_leader`: the last time that it received a leader's request whose term was not stale.
+    /// - `logged_leader`: the last time that it logged that it has a leader. Servers do not log heartbeats, so it may
+    ///   have heard from that leader much later.
+    /// - `campaigned`, `pre_vote`, `timed_out`: its last attempt to be elected, which the log shows as an election, a
+    ///   pre-vote or a timeout.
+    /// - `started`, `election_aborted`: the last time that it started, or aborted an election. Neither is reported if a
+    ///   later line shows the node with a leader.
+    /// - `stopped`: its last stop, unless it has restarted since.
+    /// - `leaderless`: the first line that shows it without a leader since it last had one.
+    /// - `no_leader`, `no_campaign`: no line shows it with a current leader, or starting an election.
+    /// - `no_lines`: its own log is missing, so it is known only from the lines of other nodes.
     pub code: String,
     pub text: String,
     /// The line that supports the statement; `null` if the statement is that no such line exists.
     pub at: Option<LogLine>,
+    /// The time from that line to the end of the log.
     pub before_end_ms: Option<f64>,
+    /// The term and the leader that the statement mentions, if any.
     pub term: Option<u32>,
     pub leader: Option<String>,
     /// The voters that granted their vote in the node's last election. The other voters are in `rejected`,
@@ -190,6 +207,7 @@ pub struct LogLastEvent {
     pub granted: Vec<String>,
     pub rejected: Vec<String>,
     pub unreachable: Vec<String>,
+    /// The voters that sent no answer that is known to have arrived.
     pub unanswered: Vec<String>,
 }
 
@@ -239,6 +257,7 @@ pub struct LogSection {
 
 #[derive(Serialize, Tsify)]
 pub struct SkippedCheck {
+    /// A stable code, listed in the package's `docs/traces.md`.
     pub code: String,
     pub text: String,
 }

@@ -4,6 +4,7 @@ mod documents;
 mod explain;
 mod golden;
 mod hunt;
+mod manual;
 mod recorder;
 mod scenario;
 mod trace;

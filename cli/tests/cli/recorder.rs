@@ -7,14 +7,14 @@ use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 use std::{env, fs};
 
-fn empty_directory(name: &str) -> PathBuf {
+pub(crate) fn empty_directory(name: &str) -> PathBuf {
     let directory = Path::new(env!("CARGO_TARGET_TMPDIR")).join(name);
     let _ = fs::remove_dir_all(&directory);
     fs::create_dir_all(&directory).unwrap();
     directory
 }
 
-fn run_in(directory: &Path, command: &mut Command) -> Finished {
+pub(crate) fn run_in(directory: &Path, command: &mut Command) -> Finished {
     command.current_dir(directory).stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());
     finish(command.spawn().unwrap(), "")
 }

@@ -1,5 +1,5 @@
 // Records how a released page grades challenges, what it stores during attempts, and its links with goals.
-// Reads the output of crates/course/examples/solutions.rs. See "Recorded results" in docs/reference/promises.md.
+// Reads the output of crates/course/examples/solutions.rs. See "Recorded results" in docs/maintaining/stored-data.md.
 
 import assert from "node:assert/strict";
 import { readdirSync, readFileSync } from "node:fs";

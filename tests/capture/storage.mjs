@@ -1,5 +1,5 @@
 // Uses a released page as a person would, and writes its storage and the links that it offers to tests/golden.
-// See "Recorded results" in docs/reference/promises.md.
+// See "Recorded results" in docs/maintaining/stored-data.md.
 
 import { readFileSync } from "node:fs";
 import { submit, wrong } from "../e2e/answer.mjs";

@@ -1,6 +1,6 @@
 // Records what a released page stores and shares during the story, a lesson's answer, an election by hand, Play a node,
 // two questions, a comparison with a note, assignments and a lecture, and the markup that holds the link in its saved HTML files.
-// See "Recorded results" in docs/reference/promises.md.
+// See "Recorded results" in docs/maintaining/stored-data.md.
 
 import { readFileSync } from "node:fs";
 import { submit, wrong } from "../e2e/answer.mjs";

@@ -204,7 +204,7 @@ export const until = waitBy((page, ms) => page.clock.fastForward(ms));
 /** The same with every frame drawn, for a test of what the user sees on the way. */
 export const watchUntil = waitBy(pass);
 
-/** Asks the page what a host page may ask (`docs/reference/embed.md`), and gives the answer. */
+/** Asks the page what a host page may ask (`docs/guides/embed.md`), and gives the answer. */
 export const ask = (page, request) => page.evaluate((it) => new Promise((done) => {
   document.addEventListener("raftwerk:answer", (event) => done(JSON.parse(event.detail)[1]), { once: true });
   document.dispatchEvent(new CustomEvent("raftwerk:host", { detail: JSON.stringify([1, JSON.stringify(it)]) }));

@@ -155,7 +155,7 @@ export async function press(page, selector, text = "") {
 /** The text of the first thing that fits. */
 export const text = (page, selector) => page.run("(selector) => document.querySelector(selector)?.textContent ?? ''", selector);
 
-/** Asks the page what a host page may ask (`docs/reference/embed.md`), and gives the answer. */
+/** Asks the page what a host page may ask (`docs/guides/embed.md`), and gives the answer. */
 export const ask = (page, request) => page.run(`(request) => new Promise((done) => {
   document.addEventListener("raftwerk:answer", (event) => done(JSON.parse(event.detail)[1]), { once: true });
   document.dispatchEvent(new CustomEvent("raftwerk:host", { detail: JSON.stringify([1, JSON.stringify(request)]) }));

@@ -1,4 +1,4 @@
-// Reads and writes the page's recordings in tests/golden. See "Recorded results" in docs/reference/promises.md.
+// Reads and writes the page's recordings in tests/golden. See "Recorded results" in docs/maintaining/stored-data.md.
 
 import { readFileSync, writeFileSync } from "node:fs";
 

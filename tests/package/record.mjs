@@ -1,4 +1,5 @@
-// Prints the golden results of a released build; see "Recorded results" in docs/reference/promises.md. Run it in the repository root.
+// Prints the golden results of a released build; see "Recorded results" in docs/maintaining/stored-data.md. Run it in
+// the repository root.
 
 import { spawn } from "node:child_process";
 import { once } from "node:events";

@@ -1,4 +1,4 @@
-// Relays a host page's messages to an embedded page, and the responses back. See docs/reference/embed.md.
+// Relays a host page's messages to an embedded page, and the responses back. See docs/guides/embed.md.
 
 import { onData, send } from "./events.js";
 

@@ -1,7 +1,7 @@
 //! Runs a preset over many seeds and compares settings.
 //!
 //! A trial depends only on the base run, the [`Design`] and its number, so the page, the command and the package get
-//! the same results, and any trial can be opened as a run. See `docs/reference/experiments.md`.
+//! the same results, and any trial can be opened as a run. See `docs/reference/methods.md`.
 
 mod design;
 mod moment;

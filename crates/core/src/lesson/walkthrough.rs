@@ -4,7 +4,7 @@
 //! Each moment holds its own run, so steps can come from different branches in any order. A step can instead include
 //! chapters of a built-in lesson.
 //!
-//! These types are the file format; see `docs/reference/walkthrough-format.md`.
+//! These types are the file format; see `docs/guides/walkthroughs.md`.
 
 use super::goal;
 use crate::scenario::document::Document;

@@ -10,7 +10,7 @@
 //!
 //! Existing links must keep their digests, so a layout can be extended but not changed. A new field is written after a
 //! *tag*, a byte that identifies the field. It is omitted while it has its default, the value that it implicitly had in
-//! all older runs. See [`Encoder::later`] and `docs/reference/link-format.md` before adding a field.
+//! all older runs. See [`Encoder::later`] and `docs/maintaining/link-format.md` before adding a field.
 
 use xxhash_rust::xxh64::xxh64;
 

@@ -1,7 +1,7 @@
 //! Tracks how much of a replica's log is synced to disk, in simulations where a sync takes time.
 //!
 //! A leader must not count its own copy of an entry towards a commit before that copy is synced. The simulator models
-//! the disk, and updates the replica's [`SyncLimit`] as syncs start and end. See `docs/reference/disks.md`.
+//! the disk, and updates the replica's [`SyncLimit`] as syncs start and end. See `docs/reference/raft.md`.
 
 use super::digest::Encoder;
 

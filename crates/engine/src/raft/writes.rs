@@ -1,7 +1,7 @@
 //! Tells the simulator's disk model what a replica has written, and which messages must wait for those writes.
 //!
 //! In a simulation, syncing the disk, applying entries and handling snapshots can take time
-//! (`docs/reference/disks.md`). The simulator compares [`Writes`] before and after a task to find out how long the task
+//! (`docs/reference/raft.md`). The simulator compares [`Writes`] before and after a task to find out how long the task
 //! takes. It also withholds an acknowledgement until the entries are synced. An acknowledgement is an AppendEntries
 //! response in the paper's Raft, and a Fetch request in KRaft, where a follower acknowledges entries by asking for the
 //! next ones.

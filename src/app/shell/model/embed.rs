@@ -1,5 +1,5 @@
 //! Validates and answers the requests of a *host*: a page that embeds the simulator in an iframe, and controls it with
-//! messages such as `"play"` or `"step"`. `docs/reference/embed.md` describes them.
+//! messages such as `"play"` or `"step"`. `docs/guides/embed.md` describes them.
 
 use super::page::Page;
 use crate::app::common::model::environment::PageEnvironment;

@@ -1,6 +1,6 @@
 //! Opening runs from links and files, and saving them in the browser.
 //!
-//! `docs/reference/storage.md` describes what is stored.
+//! `docs/maintaining/stored-data.md` describes what is stored.
 
 pub mod model;
 #[cfg(all(feature = "page", target_arch = "wasm32"))]

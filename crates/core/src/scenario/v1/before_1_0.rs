@@ -21,7 +21,7 @@ enum Selection {
 type PageState = (Option<Selection>, Option<u8>);
 
 // The tags of four kinds of section and of one command. Postcard starts an enum value with the number of its variant;
-// see `docs/reference/link-format.md`.
+// see `docs/maintaining/link-format.md`.
 const COMMANDS: u8 = 5;
 const PLANS: u8 = 6;
 const CHAPTERS: u8 = 7;

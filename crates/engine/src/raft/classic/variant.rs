@@ -1,5 +1,5 @@
 //! Variants: changes to the rules of Figure 2 that a user can select to see their effect. Some are common
-//! implementation mistakes, and some are optimisations. `docs/reference/variants.md` describes each one.
+//! implementation mistakes, and some are optimisations. `docs/reference/methods.md` describes each one.
 //!
 //! This file only lists them. The protocol code tests `has_variant` wherever a variant acts differently. Each variant
 //! has its own rule text, which the user interface shows in place of the standard rule from `rulebook.rs`, or in

@@ -1,6 +1,6 @@
 //! The keys under which the [editors' documents](crate::app::panels::documents) are kept in browser storage;
-//! `docs/reference/storage.md` lists them. Drafts are shared by all tabs. Undo histories and deleted drafts belong to
-//! one tab.
+//! `docs/maintaining/stored-data.md` lists them. Drafts are shared by all tabs. Undo histories and deleted drafts
+//! belong to one tab.
 
 use crate::app::common::model::environment::PageEnvironment;
 

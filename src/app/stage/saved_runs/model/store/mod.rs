@@ -1,6 +1,6 @@
 //! Saves, lists, loads and deletes runs in the browser's storage, which several tabs may share. Each run is one
-//! *entry*; `docs/reference/storage.md` describes the keys. A run is *blank* if it is the default cluster before its
-//! first step.
+//! *entry*; `docs/maintaining/stored-data.md` describes the keys. A run is *blank* if it is the default cluster before
+//! its first step.
 //!
 //! Invariants: a run occupies one entry however often it is saved; a save never overwrites edits that this tab has not
 //! seen; a failed save changes nothing; only the user deletes a run that is not blank.

@@ -9,7 +9,6 @@ use super::{App, unwritten};
 use crate::app::common::model::route::{BEAT, Route, Screen, Subject};
 use crate::app::panels::protocol_view::model::url::selection_parameter;
 use crate::app::stage::election::model::election_fragment;
-use crate::document::input::single_run;
 use crate::lesson::Stage;
 use crate::session::Session;
 
@@ -139,7 +138,7 @@ impl App {
     /// Whether the run on screen came from the URL's fragment, and is still a
     /// [guest](crate::app::stage::saved_runs::model::current::Runs::is_guest): it is not among the user's saved runs.
     fn is_run_from_fragment(&self) -> bool {
-        self.page.runs.is_guest() && single_run(&self.page.runs.route.fragment).is_some()
+        self.page.runs.is_guest() && self.run_fragment_check.is_run(&self.page.runs.route.fragment)
     }
 
     /// Whether the run on screen is the one in the URL's fragment, without an edit, and belongs to no lesson.

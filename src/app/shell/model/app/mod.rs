@@ -20,10 +20,12 @@ pub mod history;
 mod landing;
 mod location;
 mod recognition;
+mod run_fragment;
 mod title;
 mod unwritten;
 mod update;
 
+use self::run_fragment::RunFragmentCheck;
 use super::message::PageMsg;
 use super::page::Page;
 use super::places::Place;
@@ -131,6 +133,7 @@ pub struct App {
     linked_lesson: Option<Lesson>,
     /// A key press that leads to another lesson, and is repeated once the lessons have loaded.
     pending_key: Option<Key>,
+    run_fragment_check: RunFragmentCheck,
 }
 
 /// The state of the places that need no run.
@@ -190,6 +193,7 @@ impl App {
             is_restoring_unsaved_run: latest_entry.own_run == Some(OwnRun::Unsaved),
             linked_lesson,
             pending_key: None,
+            run_fragment_check: RunFragmentCheck::default(),
         };
         // The user's stored preference for reduced motion overrides the system's setting.
         app.set_reduced_motion(app.page.preferences.reduces_motion.or(conditions.prefers_reduced_motion));

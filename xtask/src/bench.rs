@@ -13,7 +13,7 @@ const CARGO_BENCH: [&str; 3] = ["bench", "--package", "raftwerk-benches"];
 pub(crate) struct Options {
     /// Run one part only
     part: Option<Part>,
-    /// speed, page: compare with another checkout, whose dist/ and pkg/ are built
+    /// speed, features, page: compare with another checkout, whose dist/ and pkg/ are built
     #[arg(long, value_name = "DIR")]
     against: Option<PathBuf>,
     /// Measure the existing dist/ and pkg/ without rebuilding them
@@ -31,6 +31,8 @@ enum Part {
     Experiments,
     /// The time that causes, outcomes and histories take in the page
     Why,
+    /// Each feature in the page, the npm package and the command, at two sizes
+    Features,
     /// Waiting time and frame cost
     Page,
     /// Importing large logs, natively and in the page
@@ -50,6 +52,9 @@ pub(crate) fn bench(options: &Options) -> Result<()> {
         if options.part != Some(Part::Events) {
             release_site(/* base_url */ None)?;
         }
+        if is_selected(Part::Features) {
+            run(cargo().args(["build", "--release", "--package", "raftwerk-cli", "--no-default-features"]))?;
+        }
     }
     if is_selected(Part::Events) {
         let bench_args = ["events", "history", "executors"].into_iter().flat_map(|name| ["--bench", name]);
@@ -64,6 +69,9 @@ pub(crate) fn bench(options: &Options) -> Result<()> {
     }
     if is_selected(Part::Why) {
         step("explanations in Chromium", || run(nodejs()?.arg("tests/benchmarks/why.mjs")))?;
+    }
+    if is_selected(Part::Features) {
+        step("features", || run(nodejs()?.arg("tests/benchmarks/features.mjs").args(&other_checkout)))?;
     }
     if is_selected(Part::Page) {
         step("waiting time", || run(nodejs()?.arg("tests/benchmarks/wait.mjs").args(&other_checkout)))?;

@@ -14,7 +14,7 @@ import { download, openShare } from "../e2e/visitor.mjs";
 import { sized } from "./size.mjs";
 
 const SCALES = sized([1, 10], [1]);
-const ROUNDS = sized(3, 1);
+const ROUNDS = sized(7, 1);
 /** The usual sizes. */
 const [WRITES, TRIALS, HUNTS, LOG_TERMS, STUDENTS] = sized([20, 1_000, 2, 1_000, 30], [2, 10, 1, 10, 2]);
 const LAPTOP = { real: true, viewport: { width: 1366, height: 650 } };

@@ -108,7 +108,7 @@ mod tests {
             read(&Path::new(env!("CARGO_MANIFEST_DIR")).join("../.."), |path| path == "index.html").unwrap();
         let text = |name: &str| str::from_utf8(&published_docs.files[name]).unwrap();
         assert!(text("README.md").contains("](api.md)") && text("README.md").contains("](../index.html?lesson="));
-        assert!(text("guide.md").contains("](parameters.md") && text("guide.md").contains("](pictures/sandbox.png)"));
+        assert!(text("guide.md").contains("](raft.md#disks)") && text("guide.md").contains("](pictures/sandbox.png)"));
         assert!(text("tutorials/lab.md").contains("](../logs.md"));
         assert!(published_docs.files.contains_key("scenario.schema.json"));
         assert!(published_docs.files.keys().all(|name| !name.ends_with("development.md")));

@@ -12,6 +12,7 @@ import { gradeClass } from "../e2e/grading.mjs";
 import { execute } from "../e2e/programs.mjs";
 import { download, openShare } from "../e2e/visitor.mjs";
 import { sized } from "./size.mjs";
+import { timePress } from "./visit.mjs";
 
 const SCALES = sized([1, 10], [1]);
 const ROUNDS = sized(7, 1);
@@ -97,15 +98,7 @@ const inPage = (prepare, work) => async ({ server }, input) => {
   return timed(() => work(page, input)).finally(done);
 };
 const openSetUp = (page) => page.locator(".set-up > button").click();
-/** Presses a button from inside the page, and waits for the frame in which the result is there. */
-const pressUntil = (locate, result) => async (page) => locate(page).evaluate(async (target, selector) => {
-  const start = performance.now();
-  target.click();
-  do {
-    await new Promise(requestAnimationFrame);
-    if (performance.now() - start > 60_000) throw new Error(`${selector} did not appear within a minute`);
-  } while (!document.querySelector(selector));
-}, result);
+const pressUntil = (locate, result) => (page) => timePress(locate(page), result);
 const menuItem = (name) => (page) => page.getByRole("menuitem", { name }).or(page.getByRole("menuitemcheckbox", { name }));
 const nothing = () => {};
 

@@ -1,4 +1,4 @@
-// Times a visit from the start of navigation, with an empty cache.
+// Times a visit from the start of navigation, with an empty cache, or one press during it.
 
 import { open } from "../e2e/browser.mjs";
 
@@ -45,3 +45,14 @@ export async function visit(browser, server, entrance, { returns = false } = {})
 }
 
 export const median = (visits, key) => Math.round(visits.map((it) => it[key]).sort((a, b) => a - b)[visits.length >> 1]);
+
+/** Presses a button from inside the page, and returns the milliseconds until the frame in which the result is there. */
+export const timePress = (target, resultSelector) => target.evaluate(async (element, selector) => {
+  const start = performance.now();
+  element.click();
+  do {
+    await new Promise(requestAnimationFrame);
+    if (performance.now() - start > 60_000) throw new Error(`${selector} did not appear within a minute`);
+  } while (!document.querySelector(selector));
+  return performance.now() - start;
+}, resultSelector);

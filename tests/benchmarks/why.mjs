@@ -3,6 +3,7 @@
 import { ask, button, launch, menu, open, serve } from "../e2e/browser.mjs";
 import { openScenario } from "../e2e/visitor.mjs";
 import { sized } from "./size.mjs";
+import { timePress } from "./visit.mjs";
 
 const server = await serve();
 const browser = await launch();
@@ -16,15 +17,7 @@ async function medianMs(prepare, result) {
   const times = [];
   while (times.length < sized(5, 1)) {
     const { page, done } = await open(browser, server.address, { real: true });
-    times.push(await (await prepare(page)).evaluate(async (target, selector) => {
-      const start = performance.now();
-      target.click();
-      do {
-        await new Promise(requestAnimationFrame);
-        if (performance.now() - start > 60_000) throw new Error(`${selector} did not appear within a minute`);
-      } while (!document.querySelector(selector));
-      return performance.now() - start;
-    }, result));
+    times.push(await timePress(await prepare(page), result));
     await done();
   }
   return times.sort((a, b) => a - b)[times.length >> 1].toFixed(0);

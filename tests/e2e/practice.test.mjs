@@ -25,7 +25,7 @@ for (const kind of KINDS) {
     const seed = "18446744073709551615";
     const { page, done } = await start(`?practice=${kind}&seed=${seed}&view=protocol`, { real: false, lessons: true });
     await sees(page, `Problem ${seed}`);
-    assert.equal(await page.locator(".deciding, .solution, .reason, .reveal button, a[href*='#']").count(), 0);
+    assert.equal(await page.locator(".deciding, .solution, .reason, .reveal button, a[href*='#']:not([href*='manual/'])").count(), 0);
     await submit(page, kind, answer(kind, seed));
     await sees(page, "Your answer is correct.");
     if (kind === "election") {

@@ -2,6 +2,7 @@
 
 use super::button::{Button, ButtonKind};
 use crate::label;
+use gloo_render::request_animation_frame;
 use yew::prelude::*;
 
 pub fn click_handler<T: Clone + 'static>(msg: T, send: &Callback<T>) -> Callback<MouseEvent> {
@@ -36,6 +37,20 @@ pub fn search_field(label: String, value: String, oninput: Callback<InputEvent>)
             <input type="search" aria-label={label.clone()} placeholder={label} {value} {oninput} />
         </p>
     }
+}
+
+/// Runs `effect` before the next paint, whenever `dependencies` change. It is for effects that measure elements. An
+/// ordinary effect can run while other components have yet to render, so measuring would lay out an unfinished page.
+#[hook]
+pub fn use_effect_before_paint<T, F>(dependencies: T, effect: F)
+where
+    T: PartialEq + 'static,
+    F: FnOnce() + 'static,
+{
+    use_effect_with(dependencies, |_| {
+        let frame = request_animation_frame(|_| effect());
+        move || drop(frame)
+    });
 }
 
 /// Scrolls a list, and nothing around it, just far enough to show the first element that matches a selector.

@@ -5,7 +5,7 @@
 //! event.
 
 use crate::app::common::ui::button::{Button, ButtonKind, ButtonSize};
-use crate::app::common::ui::controls::{click_handler, scroll_into_view};
+use crate::app::common::ui::controls::{click_handler, scroll_into_view, use_effect_before_paint};
 use crate::app::common::ui::number_field::input_value;
 use crate::app::common::view::message_filter::Spacing;
 use crate::app::panels::sequence::view::activity::Activity;
@@ -208,9 +208,9 @@ pub fn SequenceDiagram(props: &SequenceProps) -> Html {
     let (work_shapes, work_texts) = activity_shapes(&props.activity, &mut diagram, sequence.here);
     let (element, active_node_id) = (use_node_ref(), active_node(sequence));
     // Scrolling forces a layout, so it is done only for a diagram that is taller than its panel.
-    use_effect_with((active_node_id.filter(|_| diagram.size.1 > props.size.1 + 0.5), props.size), {
+    use_effect_before_paint((active_node_id.filter(|_| diagram.size.1 > props.size.1 + 0.5), props.size), {
         let element = element.clone();
-        move |_| scroll_into_view(&element, ".lifeline.active")
+        move || scroll_into_view(&element, ".lifeline.active")
     });
     let arrows = || sequence.messages.iter().zip(&diagram.arrows);
     let labels = |is_in_flight: bool| {

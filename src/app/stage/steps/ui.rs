@@ -5,7 +5,7 @@
 use super::view::list::ListedStep;
 use crate::app::common::ui::browser;
 use crate::app::common::ui::button::{Button, ButtonKind};
-use crate::app::common::ui::controls::click_handler;
+use crate::app::common::ui::controls::{click_handler, use_effect_before_paint};
 use crate::app::stage::playback::model::player::PlaybackMsg;
 use crate::label;
 use std::rc::Rc;
@@ -85,8 +85,9 @@ impl Drop for CutRowMarker {
 pub fn StepList(StepListProps { steps, current, fault_positions, on_time }: &StepListProps) -> Html {
     // Only a small screen folds the list.
     let (list_ref, is_unfolded) = (use_node_ref(), use_state_eq(|| false));
-    use_effect_with((list_ref.clone(), *current, *is_unfolded), |(list_ref, ..)| {
-        list_ref.cast::<Element>().iter().for_each(show_current_step);
+    use_effect_before_paint((*current, *is_unfolded), {
+        let list_ref = list_ref.clone();
+        move || list_ref.cast::<Element>().iter().for_each(show_current_step)
     });
     use_effect_with((list_ref.clone(), steps.clone()), |(list_ref, _)| {
         let marker = list_ref.cast::<Element>().and_then(|list| CutRowMarker::new(&list));

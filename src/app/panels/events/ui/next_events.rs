@@ -2,7 +2,7 @@
 //! above it deliver or drop many messages together.
 
 use crate::app::common::ui::button::{Button, ButtonSize};
-use crate::app::common::ui::controls::{click_handler, scroll_into_view};
+use crate::app::common::ui::controls::{click_handler, scroll_into_view, use_effect_before_paint};
 use crate::app::panels::events::view::rows::NextEvent;
 use crate::app::stage::playback::model::bulk::{Bulk, Scope};
 use crate::app::stage::run::model::effect::Effect;
@@ -157,9 +157,9 @@ fn event_row(index: usize, event: &NextEvent, props: &NextEventsProps) -> Html {
 pub fn NextEvents(props: &NextEventsProps) -> Html {
     let ((events, omitted_count), list_ref) = (&*props.events, use_node_ref());
     let selected_index = events.iter().position(|event| Some(event.name) == props.selected_event);
-    use_effect_with(selected_index, {
+    use_effect_before_paint(selected_index, {
         let list_ref = list_ref.clone();
-        move |_| scroll_into_view(&list_ref, "[aria-selected=true]")
+        move || scroll_into_view(&list_ref, "[aria-selected=true]")
     });
     let onkeydown = {
         let (events, on_effect) = (props.events.clone(), props.on_effect.clone());

@@ -4,7 +4,7 @@
 pub mod states;
 
 use crate::app::common::ui::button::{Button, ButtonSize};
-use crate::app::common::ui::controls::{click_handler, scroll_into_view};
+use crate::app::common::ui::controls::{click_handler, scroll_into_view, use_effect_before_paint};
 use crate::app::panels::rules::view::{AppliedRule, Rules, wording};
 use crate::app::stage::playback::model::player::PlaybackMsg;
 use crate::app::stage::run::model::effect::Effect;
@@ -125,10 +125,11 @@ pub fn RuleList(props: &RuleListProps) -> Html {
     let (rules, list_ref) = (&props.rules, use_node_ref());
     // Scrolls to the deciding rule after each event, which the caption identifies. During playback the list changes too
     // often to follow, and scrolling it would force a layout each time.
-    use_effect_with((!props.is_playing && props.search_result.is_none()).then(|| rules.caption.clone()), {
+    let is_following = !props.is_playing && props.search_result.is_none();
+    use_effect_before_paint(is_following.then(|| rules.caption.clone()), {
         let list_ref = list_ref.clone();
-        move |caption_to_follow| {
-            if caption_to_follow.is_some() {
+        move || {
+            if is_following {
                 scroll_into_view(&list_ref, "[data-deciding]");
             }
         }

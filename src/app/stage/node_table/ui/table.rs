@@ -3,7 +3,7 @@
 use super::row::{EntryStyle, NodeRow};
 use crate::app::common::ui::browser;
 use crate::app::common::ui::button::{Button, ButtonKind};
-use crate::app::common::ui::controls::{click_handler, scroll_into_view};
+use crate::app::common::ui::controls::{click_handler, scroll_into_view, use_effect_before_paint};
 use crate::app::stage::cluster::ui::term_colours::add_visible_terms;
 use crate::app::stage::node_table::view::columns::{Column, EntryShape};
 use crate::app::stage::node_table::view::table::{Heading, NodeTable, Row, heading_lines};
@@ -111,11 +111,10 @@ pub fn Table(props: &TableProps) -> Html {
     add_visible_terms(table.terms());
     // Scrolling forces a layout, so during playback only some tables follow the active node.
     let followed_node = table.active_node.filter(|_| !is_playing || AUTO_SCROLL_ROW_COUNTS.contains(&table.rows.len()));
-    use_effect_with((followed_node, highlights.nodes, table.rows.len()), {
+    use_effect_before_paint((followed_node, highlights.nodes, table.rows.len()), {
         let container_ref = container_ref.clone();
-        move |&(_, nodes, _)| {
-            scroll_into_view(&container_ref, if nodes.is_empty() { "tr.active" } else { "tr.referenced" });
-        }
+        let followed_row = if highlights.nodes.is_empty() { "tr.active" } else { "tr.referenced" };
+        move || scroll_into_view(&container_ref, followed_row)
     });
     let heading = |Heading { key, text, widest_change }: &Heading| {
         let class = highlights.variables.contains(key).then_some("referenced");

@@ -7,7 +7,7 @@ import { existsSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { button, go, importFile, launch, open, serve, site } from "../e2e/browser.mjs";
+import { button, go, importFile, launch, open, serve, site, whatIf } from "../e2e/browser.mjs";
 import { gradeClass } from "../e2e/grading.mjs";
 import { execute } from "../e2e/programs.mjs";
 import { download, openShare } from "../e2e/visitor.mjs";
@@ -85,8 +85,8 @@ const onRun = (work) => ({ library }, input) => {
   return timed(() => work(run, input)).finally(() => run.free());
 };
 const inPackage = (work) => ({ library }, input) => timed(() => work(library, input));
-const inCommand = (...argumentLists) => ({ command }, input) => timed(() => {
-  for (const args of argumentLists.flatMap((list) => list(input))) execute(command, args.map(String), { maxBuffer: Infinity });
+const inCommand = (argumentLists) => ({ command }, input) => timed(() => {
+  for (const args of argumentLists(input)) execute(command, args.map(String), { maxBuffer: Infinity });
 });
 const seeds = ({ scale }) => Array.from({ length: HUNTS * scale }, (_, index) => index * 1_000);
 
@@ -94,13 +94,33 @@ const seeds = ({ scale }) => Array.from({ length: HUNTS * scale }, (_, index) =>
 const inPage = (prepare, work) => async ({ server }, input) => {
   const { page, done } = await open(browser, server.address + new URL(input.link).hash, LAPTOP);
   await page.locator(".past-steps li").first().waitFor();
-  await prepare(page);
+  await prepare(page, input);
   return timed(() => work(page, input)).finally(done);
 };
 const openSetUp = (page) => page.locator(".set-up > button").click();
 const pressUntil = (locate, result) => (page) => timePress(locate(page), result);
 const menuItem = (name) => (page) => page.getByRole("menuitem", { name }).or(page.getByRole("menuitemcheckbox", { name }));
 const nothing = () => {};
+
+async function prepareExperiment(page, { scale }) {
+  await whatIf(page, "Experiment");
+  await button(page, "More options").click();
+  await page.getByLabel(/^Trials/).fill(String(TRIALS * scale));
+}
+
+async function prepareHunt(page) {
+  await whatIf(page, "Find a violation");
+  await page.getByRole("combobox", { name: "Change" }).selectOption("A node can vote several times per term");
+}
+
+/** The page draws the seed of each hunt at random. */
+async function huntInPage(page, input) {
+  for (const seed of seeds(input)) {
+    await page.evaluate((fraction) => { Math.random = () => fraction; }, seed / 1e6);
+    await button(page, "Search").click();
+    await button(page, "Show me").waitFor();
+  }
+}
 
 const FEATURES = {
   "page: open a link": ({ server }, { link }) => timed(async () => {
@@ -113,6 +133,8 @@ const FEATURES = {
   "page: Share": inPage(nothing, pressUntil((page) => page.locator(".header .share"), "#link")),
   "page: compare with KRaft": inPage(openSetUp, pressUntil(menuItem("Compare with KRaft"), ".difference")),
   "page: repeat with PreVote": inPage(openSetUp, pressUntil(menuItem("PreVote"), ".difference")),
+  "page: experiment": inPage(prepareExperiment, pressUntil((page) => button(page, "Run the experiment"), "body:not(:has(progress)) .results")),
+  "page: hunt and shrink": inPage(prepareHunt, huntInPage),
   "page: export the events": inPage(openShare, (page) => download(page, "Events as text")),
   "page: export an image": inPage(openShare, (page) => download(page, "Image (PNG)")),
   "page: import a log": inPage((page) => go(page, "Check logs"), async (page, { logFile }) => {
@@ -138,6 +160,7 @@ const FEATURES = {
   "command: why": inCommand(({ linkFile }) => [["why", linkFile, "--about", "leader"]]),
   "command: outcomes": inCommand(({ linkFile, scale }) => [["outcomes", linkFile, "--runs", TRIALS * scale]]),
   "command: experiment": inCommand(({ scale }) => [["experiment", "--trials", TRIALS * scale]]),
+  "command: hunt and shrink": inCommand((input) => seeds(input).map((seed) => ["hunt", "--off", "one_vote", "--seed", seed])),
   "command: check a log": inCommand(({ logFile }) => [["trace", logFile]]),
 };
 

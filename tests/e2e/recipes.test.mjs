@@ -1,4 +1,4 @@
-// Follows the user guide's recipes for sections 6 to 8 of the paper, with a mouse and with motion on.
+// Follows the user guide's first run and its recipes for sections 6 to 8 of the paper, with a mouse and with motion on.
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
@@ -29,6 +29,12 @@ async function follow(t, clicksMax, recipe) {
   t.diagnostic(`${clicks} clicks`);
   assert.ok(clicks <= clicksMax, `${clicks} clicks`);
 }
+
+test("the first run saves x = 1 in every log", (t) => follow(t, 5, async ({ page, click }) => {
+  await click(...COMMIT);
+  await page.locator(".request-receipt").getByText("saved").waitFor();
+  assert.deepEqual(await page.locator(".node-table tbody .entry b").allTextContents(), Array(5).fill("x=1"));
+}));
 
 test("an old leader cannot answer a read, and with local reads returns a stale value", (t) => follow(t, 22, async (lecture) => {
   const { page, click, sees, option, endsLike } = lecture;

@@ -126,6 +126,9 @@ function prepare(context) {
   context.on("page", ignoreAnnouncements);
 }
 
+/** The pages that have the real clock. `pass` would replace it with a fake one, whose time starts again at zero. */
+const pagesInRealTime = new WeakSet();
+
 /**
  * Opens a page with storage of its own. `faults` collects what must not happen, and `done` checks that and closes the page.
  * With `real`, its clock is the real one. `before` runs before the page is requested.
@@ -141,7 +144,9 @@ export async function open(browser, address, { script, before, real = false, les
   });
   // A mobile browser scrolls and zooms by the size of its window.
   if (!options.isMobile) await limitPainting(page);
-  if (!real) {
+  if (real) {
+    pagesInRealTime.add(page);
+  } else {
     await page.clock.install({ time: 0 });
     // An earlier visit may have left the context's clock paused.
     await page.clock.resume();
@@ -224,7 +229,7 @@ export const node = (page, id) => page.getByRole("button", { name: new RegExp(`^
 export async function skipBeats(page) {
   await page.getByRole("button", { name: /^(Skip to the|跳过，直接看)/ }).click();
   // A lesson ignores input just after its controls change.
-  await pass(page, 350);
+  await (pagesInRealTime.has(page) ? page.waitForTimeout(350) : pass(page, 350));
 }
 /** Presses *Deliver all*, and waits for its last wave. */
 export async function deliverAll(page) {

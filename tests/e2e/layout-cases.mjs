@@ -11,13 +11,11 @@ const seed = process.env.RAFTWERK_LAYOUT ?? "fixed";
 export const isSampled = (name, every) => seed === "all" || createHash("sha1").update(`${seed} ${name}`).digest().readUInt32BE() % every === 0;
 
 const PAIRED_RUNS = { fault: /1366x650: low:/, reason: "Each of two runs has its table below its ring, which leaves rows of one line." };
-const TWO_DECISIONS = { fault: /1366x650: callout: 4 lines/, reason: "The node steps down and overwrites its log, and the column is narrower than a phone." };
 
 /** The one kind of fault that a case still has. Any other fault fails it. */
 const KNOWN_FAULTS = {
   "what-a-node-knows en": PAIRED_RUNS,
   "what-a-node-knows zh": PAIRED_RUNS,
-  "repair simple page zh": TWO_DECISIONS,
 };
 
 export function assertLayout(name, faults) {

@@ -75,8 +75,12 @@ fn the_name_of_a_round_is_true_and_omits_no_win_commit_or_loss() {
             let leads = |sim: &Sim, node: u8| {
                 sim.status(ReplicaId(node - 1)).is_some_and(|status| status.role == RoleKind::Leader)
             };
-            let gains = |node, value| !holds(&before, node, value) && holds(&after, node, value);
-            let loses = |node, value| holds(&before, node, value) && !holds(&after, node, value);
+            // A node can append an entry and delete it again within one round.
+            let states: Vec<_> =
+                (round.start..=round.end).map(|position| session.after_step(position).unwrap()).collect();
+            let events = || states.iter().zip(&states[1..]);
+            let gains = |node, value| events().any(|(old, new)| !holds(old, node, value) && holds(new, node, value));
+            let loses = |node, value| events().any(|(old, new)| holds(old, node, value) && !holds(new, node, value));
             let commits = |value| !has(before.committed_log(), value) && has(after.committed_log(), value);
             let context = format!("seed {seed}: {round:?}");
             for sentence in round.name().split(". ") {

@@ -1,10 +1,11 @@
 // Records what a released page stores and shares during the story, a lesson's answer, an election by hand, Play a node,
-// two questions, a comparison with a note, assignments and a lecture, and the markup that holds the link in its saved HTML files.
+// two questions, a comparison with a note, a log's patterns, assignments and a lecture. Also records the markup that holds
+// the link in its saved HTML files.
 // See "Recorded results" in docs/maintaining/stored-data.md.
 
 import { readFileSync } from "node:fs";
 import { submit, wrong } from "../e2e/answer.mjs";
-import { act, ask, button, forceTimeout, launch, menu, moment, node, open, serve, skipBeats, stepEvent } from "../e2e/browser.mjs";
+import { act, ask, button, forceTimeout, go, launch, menu, moment, node, open, serve, skipBeats, stepEvent } from "../e2e/browser.mjs";
 import { grade } from "../e2e/grading.mjs";
 import { SITE, START_TAG, golden, record, storageOf } from "../e2e/recordings.mjs";
 import { download } from "../e2e/visitor.mjs";
@@ -165,7 +166,7 @@ async function beginGoal(page) {
  */
 async function contestElection(page) {
   for (const id of [2, 4]) await node(page, id).click();
-  for (let step = 0; step < 2; step += 1) await page.locator(".election-buttons .primary").click();
+  for (let step = 0; step < 2; step += 1) await page.locator("footer .primary").click();
   await button(page, "Share").click();
   return { link: await page.locator("#link").inputValue(), moment: await moment(page) };
 }
@@ -232,6 +233,18 @@ async function compareFailover(page) {
   return shareWithText(page, "KRaft waits for a timer.");
 }
 
+/**
+ * Pastes a line in no known format, and writes a pattern that reads it.
+ * @param {Page} page
+ */
+async function writePattern(page) {
+  await go(page, "Check logs");
+  await page.getByRole("textbox", { name: "Paste log lines" }).fill("S4 votes for S1 at T1");
+  await button(page, "Check these lines").click();
+  await page.getByRole("textbox", { name: "Patterns" }).fill("S{node} votes for S{to} at T{term} => grants");
+  await page.getByRole("heading", { name: "No violations found" }).waitFor();
+}
+
 try {
   await visit("?view=simple", shareRun);
   const visits = {
@@ -245,6 +258,7 @@ try {
     question: await visit("?view=simple", askAboutLostWrite),
     read: await visit("?view=simple", askAboutRepeatedRead),
     comparison: await visit("?view=simple", compareFailover),
+    patterns: await visit("?view=simple", writePattern),
     files,
   };
   record(`visits-${version}`, JSON.parse(JSON.stringify(visits).replaceAll(server.address, SITE)));

@@ -1,4 +1,4 @@
-//! The grades, links and storage of releases since 1.4, from `challenges.mjs` and `visits.mjs` in `tests/capture`.
+//! The grades, links and storage of releases since 1.3, from `challenges.mjs` and `visits.mjs` in `tests/capture`.
 
 use super::lessons::{LESSONS, lesson_named, time_out};
 use super::questions::SEE_WHAT_HAPPENS;
@@ -8,6 +8,7 @@ use crate::app::panels::walkthrough::model::editor::AuthorMsg;
 use crate::app::places::assignments::model::collection::{Collection, Content};
 use crate::app::places::assignments::model::report::Report;
 use crate::app::places::assignments::model::{assignment::Assignment, table::Cell, work::StudentWork};
+use crate::app::places::check_logs::model::state::CheckLogsMsg;
 use crate::app::places::lessons::model::record::{LessonStatus, StudentRecord};
 use crate::app::shell::model::message::PageMsg;
 use crate::app::stage::playback::model::player::PlaybackMsg;
@@ -18,7 +19,12 @@ use crate::lesson::{Course, Stage, StudentResponse};
 use crate::raft::ReplicaId;
 use serde_json::{Value, json};
 
-const VERSIONS: [&str; 7] = ["1.4", "1.5", "1.6", "1.7", "1.8", "1.9", "1.10"];
+const VERSIONS: [&str; 9] = ["1.3", "1.4", "1.5", "1.6", "1.7", "1.8", "1.9", "1.10", "2.0"];
+
+/// The releases from `first_version` on.
+fn since(first_version: &str) -> &'static [&'static str] {
+    &VERSIONS[VERSIONS.iter().position(|&version| version == first_version).unwrap()..]
+}
 
 fn recorded(name: &str, version: &str) -> Value {
     serde_json::from_str(&std::fs::read_to_string(format!("tests/golden/{name}-{version}.json")).unwrap()).unwrap()
@@ -83,11 +89,7 @@ fn finish_attempt(tab: &mut BrowserTab, visit: &Value) {
 
 #[test]
 fn results_since_1_3_keep_their_grades_for_every_case_of_every_challenge() {
-    for set in ["1.3", "1.4", "1.5", "1.6", "1.7", "1.8", "1.9", "1.10"]
-        .map(|version| recorded("grades", version))
-        .iter()
-        .flat_map(|sets| sets.as_array().unwrap())
-    {
+    for set in VERSIONS.map(|version| recorded("grades", version)).iter().flat_map(|sets| sets.as_array().unwrap()) {
         let mut storage = Storage::default();
         let mut collection = Collection::open(assignment(&set["link"]), &storage);
         let results: Vec<_> = set["results"].as_array().unwrap().iter().map(text).collect();
@@ -98,7 +100,7 @@ fn results_since_1_3_keep_their_grades_for_every_case_of_every_challenge() {
 
 #[test]
 fn a_learner_keeps_their_record_and_continues_their_attempt() {
-    for release in VERSIONS {
+    for &release in since("1.4") {
         let learner = &recorded("challenges", release)["learner"];
         let record = StudentRecord::load(&storage(learner));
         let solved = if matches!(release, "1.4" | "1.5") { "figure-16" } else { "timing" };
@@ -117,7 +119,7 @@ fn a_learner_keeps_their_record_and_continues_their_attempt() {
 
 #[test]
 fn an_assigned_attempt_continues_and_counts_for_its_student() {
-    for release in VERSIONS {
+    for &release in since("1.4") {
         let visits = recorded("challenges", release);
         let student = &visits["student"];
         let mut tab = reloaded(student);
@@ -133,7 +135,7 @@ fn an_assigned_attempt_continues_and_counts_for_its_student() {
 
 #[test]
 fn a_link_keeps_its_goal() {
-    for release in VERSIONS {
+    for &release in since("1.4") {
         for (goal, link) in recorded("challenges", release)["goals"].as_object().unwrap() {
             let tab = BrowserTab::open(text(link));
             let step = &tab.page().walkthrough().unwrap().steps[0];
@@ -144,7 +146,7 @@ fn a_link_keeps_its_goal() {
 
 #[test]
 fn the_story_keeps_its_repair_and_continues_its_attack() {
-    for release in VERSIONS {
+    for &release in since("1.4") {
         let story = &recorded("visits", release)["story"];
         for mut tab in [reloaded(story), new_tab(story, "")] {
             assert_eq!((tab.moment().as_str(), course(&tab).has_task()), (text(&story["moment"]), true));
@@ -160,7 +162,7 @@ fn the_story_keeps_its_repair_and_continues_its_attack() {
 
 #[test]
 fn a_run_of_play_a_node_continues_after_its_answers() {
-    for release in VERSIONS {
+    for &release in since("1.4") {
         let tab = reloaded(&recorded("visits", release)["node"]);
         let attempt = tab.app.place_states().practice.attempt().unwrap();
         assert_eq!((attempt.verdicts(), attempt.decision_index), (vec![false, true, true], 3));
@@ -169,7 +171,7 @@ fn a_run_of_play_a_node_continues_after_its_answers() {
 
 #[test]
 fn assignments_with_play_a_node_keep_their_answers_help_and_grades() {
-    for release in VERSIONS {
+    for &release in since("1.4") {
         let visits = recorded("visits", release);
         let with_challenge = if release == "1.4" { (1, '4', vec![vec![1, 1]]) } else { (1, '5', vec![vec![1, 1, 0]]) };
         for (index, version, help) in [(0, '3', vec![]), with_challenge] {
@@ -187,7 +189,7 @@ fn assignments_with_play_a_node_keep_their_answers_help_and_grades() {
 
 #[test]
 fn a_lecture_opens_whole_from_its_link_and_from_its_draft() {
-    for release in VERSIONS {
+    for &release in since("1.4") {
         let visits = recorded("visits", release);
         let assert_whole = |lecture: &Walkthrough| {
             let steps: Vec<_> =
@@ -206,7 +208,7 @@ fn a_lecture_opens_whole_from_its_link_and_from_its_draft() {
 
 #[test]
 fn an_attempt_at_the_goal_of_a_lecture_continues() {
-    for release in VERSIONS {
+    for &release in since("1.4") {
         let lecture = &recorded("visits", release)["lecture"];
         let mut tab = reloaded(lecture);
         assert_eq!((tab.moment().as_str(), course(&tab).chapter_index()), (text(&lecture["moment"]), 1));
@@ -217,7 +219,7 @@ fn an_attempt_at_the_goal_of_a_lecture_continues() {
 
 #[test]
 fn a_link_keeps_the_view_of_its_node() {
-    for release in VERSIONS {
+    for &release in since("1.4") {
         let visits = recorded("visits", release);
         let link = text(&visits["files"]["run"]["link"]);
         let tab = BrowserTab::open(link);
@@ -227,7 +229,7 @@ fn a_link_keeps_the_view_of_its_node() {
 
 #[test]
 fn an_election_by_hand_keeps_its_steps_in_its_link_and_after_a_reload() {
-    for version in ["1.7", "1.8", "1.9", "1.10"] {
+    for version in since("1.7") {
         let election = &recorded("visits", version)["election"];
         for tab in [BrowserTab::open(text(&election["link"])), reloaded(election)] {
             assert!(tab.page().runs.election().is_some());
@@ -239,7 +241,7 @@ fn an_election_by_hand_keeps_its_steps_in_its_link_and_after_a_reload() {
 
 #[test]
 fn an_answer_that_was_playing_continues() {
-    for version in ["1.7", "1.8", "1.9", "1.10"] {
+    for version in since("1.7") {
         let tab = reloaded(&recorded("visits", version)["answer"]);
         let passage = tab.page().lesson_player.unfinished_passage().unwrap();
         assert_eq!((passage.is_answer, passage.index), (true, 0));
@@ -257,7 +259,7 @@ fn answer_to(question: &Value) -> String {
 
 #[test]
 fn a_question_about_a_lost_write_keeps_its_run_and_its_answer() {
-    for version in ["1.8", "1.9", "1.10"] {
+    for version in since("1.8") {
         let headline = answer_to(&recorded("visits", version)["question"]);
         assert!(headline.ends_with("1 was lost."), "{headline}");
     }
@@ -266,7 +268,7 @@ fn a_question_about_a_lost_write_keeps_its_run_and_its_answer() {
 #[test]
 fn a_question_about_a_read_keeps_its_changed_option_and_its_answer() {
     // Without the no-op entry, this read would wait for a write.
-    for version in ["1.9", "1.10"] {
+    for version in since("1.9") {
         let headline = answer_to(&recorded("visits", version)["read"]);
         assert!(headline.starts_with("Node 3 answered the read with x = 1"), "{headline}");
     }
@@ -274,15 +276,35 @@ fn a_question_about_a_read_keeps_its_changed_option_and_its_answer() {
 
 #[test]
 fn a_comparison_with_a_note_keeps_both_in_its_link() {
-    let comparison = &recorded("visits", "1.10")["comparison"];
-    assert_eq!(reloaded(comparison).moment(), text(&comparison["moment"]));
-    let mut recipient = BrowserTab::open(text(&comparison["link"]));
-    recipient.play(PageMsg::Tick(0.0));
-    let source = recipient.page().source();
-    assert_eq!(source.caption().unwrap().text, "KRaft waits for a timer.");
-    assert!(
-        source.differences().sentence.unwrap().ends_with("wait for their own timers."),
-        "{:?}",
-        source.differences()
-    );
+    for version in since("1.10") {
+        let comparison = &recorded("visits", version)["comparison"];
+        assert_eq!(reloaded(comparison).moment(), text(&comparison["moment"]));
+        let mut recipient = BrowserTab::open(text(&comparison["link"]));
+        recipient.play(PageMsg::Tick(0.0));
+        let source = recipient.page().source();
+        assert_eq!(source.caption().unwrap().text, "KRaft waits for a timer.");
+        assert!(
+            source.differences().sentence.unwrap().ends_with("wait for their own timers."),
+            "{:?}",
+            source.differences()
+        );
+    }
+}
+
+#[test]
+fn a_saved_run_keeps_its_note() {
+    for version in since("2.0") {
+        let sender = reloaded(&recorded("visits", version)["comparison"]);
+        assert_eq!(sender.page().session().unwrap().author_note().unwrap().text, "KRaft waits for a timer.");
+    }
+}
+
+#[test]
+fn stored_patterns_read_the_next_log() {
+    for version in since("2.0") {
+        let mut tab = new_tab(&recorded("visits", version)["patterns"], "");
+        tab.send(PageMsg::CheckLogs(CheckLogsMsg::Paste("S4 votes for S1 at T1\nS4 votes for S2 at T1".into())));
+        tab.send(PageMsg::CheckLogs(CheckLogsMsg::CheckPasted));
+        assert_eq!(tab.page().imported_logs.as_ref().unwrap().headline().unwrap(), "1 violation");
+    }
 }

@@ -20,7 +20,7 @@ use raftwerk_course::files;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 
-const VERSIONS: [&str; 9] = ["1.2", "1.3", "1.4", "1.5", "1.6", "1.7", "1.8", "1.9", "1.10"];
+const VERSIONS: [&str; 10] = ["1.2", "1.3", "1.4", "1.5", "1.6", "1.7", "1.8", "1.9", "1.10", "2.0"];
 const NOTES: [&str; 2] = ["Five \"followers\" 选举", "Who wins?"];
 
 fn area(version: &str, name: &str) -> BTreeMap<String, String> {
@@ -31,6 +31,13 @@ fn area(version: &str, name: &str) -> BTreeMap<String, String> {
 fn fragment(version: &str, name: &str) -> String {
     let links: Value = serde_json::from_str(&files::read(format!("tests/golden/page-links-{version}.json"))).unwrap();
     links[name].as_str().unwrap().split_once('#').unwrap().1.into()
+}
+
+/// The link of the current branch of the tab's run.
+fn stored_link(version: &str) -> String {
+    let key = format!("run.2.{}", area(version, "sessionStorage")["run"]);
+    let entry: Value = serde_json::from_str(&area(version, "localStorage")[&key]).unwrap();
+    entry["run"]["raftwerk_branches"][0]["link"].as_str().unwrap().into()
 }
 
 fn upgraded_tab(version: &str) -> Visit {
@@ -92,13 +99,14 @@ fn the_tabs_run_opens_with_both_branches() {
         ("1.8", 27),
         ("1.9", 27),
         ("1.10", 27),
+        ("2.0", 27),
     ] {
         let mut shared = Visit::at(&Origin::default(), &fragment(version, "run"));
         shared.settle();
         assert_eq!(shared.session().run().to_link(), fragment(version, "run"));
         let mut tab = upgraded_tab(version);
         for _ in 0..2 {
-            assert_eq!(tab.session().run().to_link(), area(version, "localStorage")["run.1"]);
+            assert_eq!(tab.session().run().to_link(), stored_link(version));
             assert_eq!(
                 (tab.session().position(), tab.session().difference(), &tab.page.notice),
                 (position, None, &None)

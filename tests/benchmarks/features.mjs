@@ -172,8 +172,10 @@ for (const [name, measure] of Object.entries(FEATURES)) {
   const medians = [];
   for (const input of inputs) {
     const times = builds.map(() => []);
+    // The builds alternate in going first, because the first one runs with colder caches.
+    const order = [...builds.keys()];
     for (let round = 0; round < ROUNDS; round += 1) {
-      for (const [index, build] of builds.entries()) times[index].push(await measure(build, input));
+      for (const index of order.reverse()) times[index].push(await measure(builds[index], input));
     }
     medians.push(times.map(median));
   }

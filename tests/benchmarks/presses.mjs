@@ -8,8 +8,7 @@ import { median } from "./visit.mjs";
 
 const VISITS = sized(5, 1);
 const SLOWDOWN = sized(4, 1);
-/** The aim is 200 ms on a machine on which the first Step takes about 150. */
-const AIM_IN_FIRST_STEPS = 1.3;
+const AIM_MS = 100;
 /** Long enough for the browser to report a press, and for the next one not to count as a double tap. */
 const REST_MS = sized(700, 320);
 
@@ -70,7 +69,7 @@ async function timePresses(browser, address) {
 const [server, browser] = [await serve(), await launch()];
 const visits = [];
 for (let round = 0; round < VISITS; round += 1) visits.push(await timePresses(browser, `${server.address}?view=simple`));
-console.log(`From a tap to the next paint, median of ${VISITS} visits (aim: ${AIM_IN_FIRST_STEPS} times the first Step):`);
+console.log(`From a tap to the next paint, median of ${VISITS} visits (aim: ${AIM_MS} ms), and the ratio to the first Step:`);
 for (const name of Object.keys(visits[0]).sort((a, b) => median(visits, b) - median(visits, a))) {
   console.log(`  ${name}: ${median(visits, name)} ms, ${(median(visits, name) / median(visits, "Step")).toFixed(2)}`);
 }

@@ -27,8 +27,6 @@ enum Part {
     Events,
     /// Checked events per second in the page and the npm package
     Speed,
-    /// The time that 1,000 and 10,000 trials take in the page
-    Experiments,
     /// The time that causes, outcomes and histories take in the page
     Why,
     /// Each feature in the page, the npm package and the command, at two sizes
@@ -63,9 +61,6 @@ pub(crate) fn bench(options: &Options) -> Result<()> {
     }
     if is_selected(Part::Speed) {
         step("engine speed", || run(nodejs()?.arg("tests/benchmarks/speed.mjs").args(&other_checkout)))?;
-    }
-    if is_selected(Part::Experiments) {
-        step("experiments in Chromium", || run(nodejs()?.arg("tests/benchmarks/experiments.mjs")))?;
     }
     if is_selected(Part::Why) {
         step("explanations in Chromium", || run(nodejs()?.arg("tests/benchmarks/why.mjs")))?;

@@ -1,8 +1,8 @@
 //! Fits a [speech bubble](crate::app::stage::callout) beside its node.
 //!
 //! A callout has one font size, nothing moves for it, and it covers nothing. It prefers few lines and the outer side of
-//! its node. Where the whole text has no room, the bubble shows only the heading. If that does not fit beside the node
-//! either, it stands further away. A narrow picture, such as a phone's, has no bubbles at all.
+//! its node. If the whole text does not fit, the bubble shows only the heading. If the heading does not fit there
+//! either, the bubble is drawn further away. A narrow picture, such as a phone's, has no bubbles at all.
 
 use super::content::Callout;
 use crate::app::stage::cluster::view::arrows::{Arrows, Rect};

@@ -1,7 +1,9 @@
 // The time from a tap to the next paint, for each button of the sandbox and each panel, on a phone whose processor is slowed
 // down four times. Every visit makes the same presses in a new browser context, so compiling their code is included.
+// An optional argument names another checkout with dist/, whose visits take turns with these.
 
-import { action, button, launch, node, open, serve } from "../e2e/browser.mjs";
+import { join } from "node:path";
+import { action, button, launch, node, open, serve, site } from "../e2e/browser.mjs";
 import { DEVICES } from "../e2e/pointer.mjs";
 import { sized } from "./size.mjs";
 import { median } from "./visit.mjs";
@@ -66,12 +68,20 @@ async function timePresses(browser, address) {
   return times;
 }
 
-const [server, browser] = [await serve(), await launch()];
-const visits = [];
-for (let round = 0; round < VISITS; round += 1) visits.push(await timePresses(browser, `${server.address}?view=simple`));
+const roots = [site, ...process.argv[2] ? [join(process.argv[2], "dist")] : []];
+const builds = await Promise.all(roots.map(async (root) => ({ server: await serve(root), visits: [] })));
+const browser = await launch();
+for (let round = 0; round < VISITS; round += 1) {
+  const inTurn = round % 2 === 0 ? builds : builds.toReversed();
+  for (const { server, visits } of inTurn) visits.push(await timePresses(browser, `${server.address}?view=simple`));
+}
+const [{ visits }, otherBuild] = builds;
 console.log(`From a tap to the next paint, median of ${VISITS} visits (aim: ${AIM_MS} ms), and the ratio to the first Step:`);
 for (const name of Object.keys(visits[0]).sort((a, b) => median(visits, b) - median(visits, a))) {
-  console.log(`  ${name}: ${median(visits, name)} ms, ${(median(visits, name) / median(visits, "Step")).toFixed(2)}`);
+  const durationMs = median(visits, name);
+  const otherMs = otherBuild && median(otherBuild.visits, name);
+  const against = otherBuild ? `; ${(durationMs / otherMs).toFixed(2)} of the other checkout's ${otherMs} ms` : "";
+  console.log(`  ${name}: ${durationMs} ms, ${(durationMs / median(visits, "Step")).toFixed(2)}${against}`);
 }
 await browser.close();
-await server.close();
+for (const { server } of builds) await server.close();

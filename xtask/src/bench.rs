@@ -71,7 +71,7 @@ pub(crate) fn bench(options: &Options) -> Result<()> {
     if is_selected(Part::Page) {
         step("waiting time", || run(nodejs()?.arg("tests/benchmarks/wait.mjs").args(&other_checkout)))?;
         step("hosts", || run(nodejs()?.arg("tests/benchmarks/hosts.mjs").args(&other_checkout)))?;
-        step("presses on a slow phone", || run(nodejs()?.arg("tests/benchmarks/presses.mjs")))?;
+        step("presses on a slow phone", || run(nodejs()?.arg("tests/benchmarks/presses.mjs").args(&other_checkout)))?;
         step("practice problems", || run(nodejs()?.arg("tests/benchmarks/practice.mjs")))?;
         step("grading an assignment", || run(nodejs()?.arg("tests/benchmarks/assignment.mjs")))?;
         step("the page in Chromium", || run(nodejs()?.arg("tests/e2e/bench-page.mjs").args(&other_checkout)))?;

@@ -8,41 +8,42 @@
 //!
 //! openraft counts terms and indices from 0; a trace counts from 1.
 
-use openraft::error::{Fatal, InstallSnapshotError, NetworkError, RPCError, RaftError};
+use futures_util::{Stream, TryStreamExt};
+use openraft::alias::{EntryOf, LogIdOf, SnapshotMetaOf, SnapshotOf, StoredMembershipOf, VoteOf};
+use openraft::errors::{NetworkError, RPCError, ReplicationClosed, StreamingError, Unreachable};
 use openraft::network::RPCOption;
-use openraft::raft::{
-    AppendEntriesRequest, AppendEntriesResponse, InstallSnapshotRequest, InstallSnapshotResponse, VoteRequest,
-    VoteResponse,
-};
-use openraft::storage::{LogFlushed, RaftLogStorage, RaftStateMachine};
+use openraft::raft::{AppendEntriesRequest, AppendError, AppendResult, SnapshotResponse, VoteRequest, VoteResponse};
+use openraft::storage::{EntryResponder, IOFlushed, RaftLogStorage, RaftStateMachine};
+use openraft::vote::leader_id_std::LeaderId;
 use openraft::{
-    Config, Entry, LogId, LogState, Raft, RaftLogReader, RaftNetwork, RaftNetworkFactory, RaftSnapshotBuilder,
-    Snapshot, SnapshotMeta, StorageError, StoredMembership, Vote,
+    Config, LogState, RaftLogReader, RaftNetworkFactory, RaftNetworkV2, RaftSnapshotBuilder, Snapshot, SnapshotMeta,
+    StoredMembership,
 };
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
 use std::fmt::Debug;
-use std::io::{self, Cursor};
+use std::io;
 use std::ops::RangeBounds;
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
-openraft::declare_raft_types!(pub Types: D = u64, R = (), NodeId = u64, Node = ());
+// With this leader id, a term has at most one leader, as in the paper.
+openraft::declare_raft_types!(pub Types: D = u64, R = (), NodeId = u64, Node = (), LeaderId = LeaderId<u64, u64>);
 
-type Failed = StorageError<u64>;
+type Raft = openraft::Raft<Types, Machine>;
 const NODES: u64 = 3;
 
 /// What stays of a server while it is down.
 #[derive(Default)]
 struct Disk {
-    vote: Option<Vote<u64>>,
-    log: Vec<Entry<Types>>,
+    vote: Option<VoteOf<Types>>,
+    log: Vec<EntryOf<Types>>,
 }
 
 #[derive(Default)]
 struct World {
     disks: Vec<Mutex<Disk>>,
-    running: Vec<Mutex<Option<Raft<Types>>>>,
+    running: Vec<Mutex<Option<Raft>>>,
     /// The server that nobody reaches; 0 is nobody.
     alone: Mutex<u64>,
     random: Mutex<u64>,
@@ -61,18 +62,18 @@ fn print(node: u64, mut line: Value) {
     println!("{line}");
 }
 
-fn term_of(id: &LogId<u64>) -> u64 {
+fn term_of(id: &LogIdOf<Types>) -> u64 {
     id.leader_id.term + 1
 }
 
 /// The index and the term of an entry, or of the place before all entries.
-fn place(id: Option<LogId<u64>>) -> (u64, u64) {
+fn place(id: Option<LogIdOf<Types>>) -> (u64, u64) {
     id.map_or((0, 0), |id| (id.index + 1, term_of(&id)))
 }
 
 /// What a server is, by the vote that it has stored.
-fn state(node: u64, vote: &Vote<u64>) -> Value {
-    let whose = vote.leader_id.voted_for.unwrap_or(0);
+fn state(node: u64, vote: &VoteOf<Types>) -> Value {
+    let whose = vote.leader_id.voted_for;
     let role = match (whose == node, vote.committed) {
         (true, true) => "leader",
         (true, false) => "candidate",
@@ -109,15 +110,19 @@ impl RaftLogReader<Types> for Store {
     async fn try_get_log_entries<R: RangeBounds<u64> + Clone + Debug + Send>(
         &mut self,
         range: R,
-    ) -> Result<Vec<Entry<Types>>, Failed> {
+    ) -> io::Result<Vec<EntryOf<Types>>> {
         Ok(self.disk(|disk| disk.log.iter().filter(|entry| range.contains(&entry.log_id.index)).cloned().collect()))
+    }
+
+    async fn read_vote(&mut self) -> io::Result<Option<VoteOf<Types>>> {
+        Ok(self.disk(|disk| disk.vote))
     }
 }
 
 impl RaftLogStorage<Types> for Store {
     type LogReader = Self;
 
-    async fn get_log_state(&mut self) -> Result<LogState<Types>, Failed> {
+    async fn get_log_state(&mut self) -> io::Result<LogState<Types>> {
         Ok(LogState {
             last_purged_log_id: None,
             last_log_id: self.disk(|disk| disk.log.last().map(|entry| entry.log_id)),
@@ -128,37 +133,33 @@ impl RaftLogStorage<Types> for Store {
         self.clone()
     }
 
-    async fn save_vote(&mut self, vote: &Vote<u64>) -> Result<(), Failed> {
+    async fn save_vote(&mut self, vote: &VoteOf<Types>) -> io::Result<()> {
         self.disk(|disk| disk.vote = Some(*vote));
         print(self.node, state(self.node, vote));
         Ok(())
     }
 
-    async fn read_vote(&mut self) -> Result<Option<Vote<u64>>, Failed> {
-        Ok(self.disk(|disk| disk.vote))
-    }
-
-    async fn append<I: IntoIterator<Item = Entry<Types>> + Send>(
+    async fn append<I: IntoIterator<Item = EntryOf<Types>> + Send>(
         &mut self,
         entries: I,
-        flushed: LogFlushed<Types>,
-    ) -> Result<(), Failed>
+        flushed: IOFlushed<Types>,
+    ) -> io::Result<()>
     where
         I::IntoIter: Send,
     {
         self.disk(|disk| disk.log.extend(entries));
         self.print_log();
-        flushed.log_io_completed(Ok(()));
+        flushed.io_completed(Ok(()));
         Ok(())
     }
 
-    async fn truncate(&mut self, from: LogId<u64>) -> Result<(), Failed> {
-        self.disk(|disk| disk.log.retain(|entry| entry.log_id.index < from.index));
+    async fn truncate_after(&mut self, last: Option<LogIdOf<Types>>) -> io::Result<()> {
+        self.disk(|disk| disk.log.retain(|entry| last.is_some_and(|last| entry.log_id.index <= last.index)));
         self.print_log();
         Ok(())
     }
 
-    async fn purge(&mut self, _: LogId<u64>) -> Result<(), Failed> {
+    async fn purge(&mut self, _: LogIdOf<Types>) -> io::Result<()> {
         Ok(())
     }
 }
@@ -166,31 +167,32 @@ impl RaftLogStorage<Types> for Store {
 /// A state machine that only remembers how far it has come. Nobody needs a snapshot: the whole log is kept.
 struct Machine {
     node: u64,
-    last: Option<LogId<u64>>,
-    members: StoredMembership<u64, ()>,
+    last: Option<LogIdOf<Types>>,
+    members: StoredMembershipOf<Types>,
 }
 
 impl RaftSnapshotBuilder<Types> for Machine {
-    async fn build_snapshot(&mut self) -> Result<Snapshot<Types>, Failed> {
-        let meta =
-            SnapshotMeta { last_log_id: self.last, last_membership: self.members.clone(), snapshot_id: String::new() };
-        Ok(Snapshot { meta, snapshot: Box::new(Cursor::new(Vec::new())) })
+    type SnapshotData = ();
+
+    async fn build_snapshot(&mut self) -> io::Result<SnapshotOf<Types, ()>> {
+        let meta = SnapshotMeta { last_log_id: self.last, last_membership: self.members.clone() };
+        Ok(Snapshot { meta, snapshot: () })
     }
 }
 
 impl RaftStateMachine<Types> for Machine {
+    type SnapshotData = ();
     type SnapshotBuilder = Self;
 
-    async fn applied_state(&mut self) -> Result<(Option<LogId<u64>>, StoredMembership<u64, ()>), Failed> {
+    async fn applied_state(&mut self) -> io::Result<(Option<LogIdOf<Types>>, StoredMembershipOf<Types>)> {
         Ok((self.last, self.members.clone()))
     }
 
-    async fn apply<I: IntoIterator<Item = Entry<Types>> + Send>(&mut self, entries: I) -> Result<Vec<()>, Failed>
+    async fn apply<S>(&mut self, mut entries: S) -> io::Result<()>
     where
-        I::IntoIter: Send,
+        S: Stream<Item = io::Result<EntryResponder<Types>>> + Unpin + Send,
     {
-        let mut done = Vec::new();
-        for entry in entries {
+        while let Some((entry, responder)) = entries.try_next().await? {
             self.last = Some(entry.log_id);
             if let openraft::EntryPayload::Membership(members) = entry.payload {
                 self.members = StoredMembership::new(Some(entry.log_id), members);
@@ -199,24 +201,22 @@ impl RaftStateMachine<Types> for Machine {
                 self.node,
                 json!({"event": "apply", "index": entry.log_id.index + 1, "commit": entry.log_id.index + 1}),
             );
-            done.push(());
+            if let Some(responder) = responder {
+                responder.send(());
+            }
         }
-        Ok(done)
+        Ok(())
     }
 
     async fn get_snapshot_builder(&mut self) -> Self {
         Self { node: self.node, last: self.last, members: self.members.clone() }
     }
 
-    async fn begin_receiving_snapshot(&mut self) -> Result<Box<Cursor<Vec<u8>>>, Failed> {
-        Ok(Box::default())
-    }
-
-    async fn install_snapshot(&mut self, _: &SnapshotMeta<u64, ()>, _: Box<Cursor<Vec<u8>>>) -> Result<(), Failed> {
+    async fn install_snapshot(&mut self, _: &SnapshotMetaOf<Types>, (): ()) -> io::Result<()> {
         unreachable!("the whole log is kept")
     }
 
-    async fn get_current_snapshot(&mut self) -> Result<Option<Snapshot<Types>>, Failed> {
+    async fn get_current_snapshot(&mut self) -> io::Result<Option<SnapshotOf<Types, ()>>> {
         Ok(None)
     }
 }
@@ -227,11 +227,11 @@ struct Net {
     world: Arc<World>,
 }
 
-type Refused<E = openraft::error::Infallible> = RPCError<u64, (), RaftError<u64, E>>;
+type Refused = RPCError<Types>;
 
 impl Net {
     /// The way from one server to another: it takes some time, and now and then a message is lost on it.
-    async fn way(&self) -> Result<Raft<Types>, Refused> {
+    async fn way(&self) -> Result<Raft, Refused> {
         tokio::time::sleep(Duration::from_millis(5 + self.world.draw(30))).await;
         let alone = *self.world.alone.lock().unwrap();
         let is_lost = alone == self.from || alone == self.to || self.world.draw(12) == 0;
@@ -261,16 +261,18 @@ impl Net {
     }
 }
 
-fn stopped<E: std::error::Error + 'static>(_: E) -> Refused {
-    RPCError::RemoteError(openraft::error::RemoteError::new(0, RaftError::Fatal(Fatal::Stopped)))
+fn stopped<E: std::error::Error + 'static>(error: E) -> Refused {
+    RPCError::Unreachable(Unreachable::new(&error))
 }
 
-impl RaftNetwork<Types> for Net {
+impl RaftNetworkV2<Types> for Net {
+    type SnapshotData = ();
+
     async fn append_entries(
         &mut self,
         rpc: AppendEntriesRequest<Types>,
         _: RPCOption,
-    ) -> Result<AppendEntriesResponse<u64>, Refused> {
+    ) -> Result<AppendResult<Types>, Refused> {
         let (index, log_term) = place(rpc.prev_log_id);
         let terms: Vec<u64> = rpc.entries.iter().map(|entry| term_of(&entry.log_id)).collect();
         let term = rpc.vote.leader_id.term + 1;
@@ -280,8 +282,8 @@ impl RaftNetwork<Types> for Net {
         print(self.to, json!({"event": "receive", "message": message}));
         let answer = there.append_entries(rpc).await.map_err(stopped)?;
         let (term, ok) = match &answer {
-            AppendEntriesResponse::HigherVote(vote) => (vote.leader_id.term + 1, false),
-            it => (term, !matches!(it, AppendEntriesResponse::Conflict)),
+            Err(AppendError::HigherVote(vote)) => (vote.leader_id.term + 1, false),
+            _ => (term, answer.is_ok()),
         };
         let mut says = json!({"type": "append_answer", "term": term, "ok": ok});
         if ok {
@@ -291,15 +293,17 @@ impl RaftNetwork<Types> for Net {
         Ok(answer)
     }
 
-    async fn install_snapshot(
+    async fn full_snapshot(
         &mut self,
-        _: InstallSnapshotRequest<Types>,
+        _: VoteOf<Types>,
+        _: SnapshotOf<Types, ()>,
+        _: impl Future<Output = ReplicationClosed> + Send + 'static,
         _: RPCOption,
-    ) -> Result<InstallSnapshotResponse<u64>, Refused<InstallSnapshotError>> {
+    ) -> Result<SnapshotResponse<Types>, StreamingError<Types>> {
         unreachable!("the whole log is kept")
     }
 
-    async fn vote(&mut self, rpc: VoteRequest<u64>, _: RPCOption) -> Result<VoteResponse<u64>, Refused> {
+    async fn vote(&mut self, rpc: VoteRequest<Types>, _: RPCOption) -> Result<VoteResponse<Types>, Refused> {
         let (index, log_term) = place(rpc.last_log_id);
         let message = self
             .send(json!({"type": "vote", "term": rpc.vote.leader_id.term + 1, "index": index, "log_term": log_term}));
@@ -323,7 +327,7 @@ impl RaftNetworkFactory<Types> for Nets {
     }
 }
 
-async fn start(node: u64, world: &Arc<World>) -> Raft<Types> {
+async fn start(node: u64, world: &Arc<World>) -> Raft {
     let store = Store { node, world: world.clone() };
     let mut line = json!({"event": "start"});
     if let Some(vote) = store.disk(|disk| disk.vote) {

@@ -6,7 +6,6 @@
 import { existsSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { fileURLToPath } from "node:url";
 import { button, go, importFile, launch, open, serve, site, whatIf } from "../e2e/browser.mjs";
 import { gradeClass } from "../e2e/grading.mjs";
 import { execute } from "../e2e/programs.mjs";
@@ -21,7 +20,7 @@ const [WRITES, TRIALS, HUNTS, LOG_TERMS, STUDENTS] = sized([20, 1_000, 2, 1_000,
 const LAPTOP = { real: true, viewport: { width: 1366, height: 650 } };
 const only = new RegExp(process.env.RAFTWERK_FEATURES ?? "");
 
-const checkouts = [fileURLToPath(new URL("../../", import.meta.url)), ...process.argv.slice(2, 3)];
+const checkouts = [join(import.meta.dirname, "../.."), ...process.argv.slice(2, 3)];
 const builds = await Promise.all(checkouts.map(async (checkout, index) => ({
   library: await importFile(checkout, "pkg/node.js"),
   server: await serve(index === 0 ? site : join(checkout, "dist")),

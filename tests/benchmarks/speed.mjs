@@ -5,7 +5,6 @@
 
 import assert from "node:assert/strict";
 import { join } from "node:path";
-import { fileURLToPath } from "node:url";
 import { ask, importFile, launch, open, serve, site } from "../e2e/browser.mjs";
 import { sized } from "./size.mjs";
 
@@ -16,7 +15,7 @@ const VISITS = sized(24, 1);
 const WARM_UP = sized(2, 0);
 /** An even number, so that each build runs first equally often. */
 const ROUNDS = sized(4, 1);
-const checkouts = [fileURLToPath(new URL("../../", import.meta.url)), ...process.argv.slice(2, 3)];
+const checkouts = [join(import.meta.dirname, "../.."), ...process.argv.slice(2, 3)];
 // The other checkout writes the scenarios, because a newer version reads those of an older one but not the reverse.
 const { Simulation } = await importFile(checkouts.at(-1), "pkg/node.js");
 const browser = await launch();

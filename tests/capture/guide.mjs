@@ -1,14 +1,14 @@
 // Draws the pictures of the manual. Run by `cargo xtask fix pictures`.
 
 import { mkdir, writeFile } from "node:fs/promises";
-import { fileURLToPath } from "node:url";
+import { join } from "node:path";
 import { deflateSync } from "node:zlib";
 import { ask, button, chooseChange, elect, go, launch, load, menu, open, pass, serve, until } from "../e2e/browser.mjs";
 import { grade } from "../e2e/grading.mjs";
 import { clickerOf } from "../e2e/pointer.mjs";
 import { answerHomework, chooseLog, manualPage } from "../e2e/tutorials.mjs";
 
-const folder = fileURLToPath(new URL("../../docs/pictures/", import.meta.url));
+const folder = join(import.meta.dirname, "../../docs/pictures");
 
 /** @param {number} value */
 const uint32 = (value) => [24, 16, 8, 0].map((shift) => value >>> shift & 255);
@@ -102,7 +102,7 @@ for (const [name, [query, arrange, options = {}]] of Object.entries(PICTURES)) {
   if (!real) await pass(page, 1_000);
   await page.mouse.move(1, 1);
   const subject = element ? page.locator(element) : page;
-  await writeFile(`${folder}${name}.png`, withFewColours(await subject.screenshot({ animations: "disabled", clip })));
+  await writeFile(join(folder, `${name}.png`), withFewColours(await subject.screenshot({ animations: "disabled", clip })));
   await done();
 }
 await Promise.all([browser.close(), server.close()]);

@@ -7,7 +7,7 @@ import { shareProgram } from "./tabs.mjs";
 
 /**
  * Starts both, and stops them after the file's last test. A `before` hook would not do: if no test of the file is
- * selected, Node.js 22 and later run `after` without waiting for it, and the open browser then hangs the run.
+ * selected, Node.js runs `after` without waiting for it, and the open browser then hangs the run.
  * @param {{ isCold?: boolean, isFull?: boolean }} options With `isCold`, every visit has a new browser context, and
  *   downloads and compiles the program itself. Use it where loading or storage is the subject. `isFull` selects the
  *   full browser, for comparing screenshots.

@@ -2,13 +2,13 @@
 // The Git installs use the current commit; the others use release/.
 
 import assert from "node:assert/strict";
-import { spawn, spawnSync } from "node:child_process";
+import { spawn } from "node:child_process";
 import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { homedir, tmpdir } from "node:os";
-import { basename, delimiter, join } from "node:path";
+import { basename, join } from "node:path";
 import { createInterface } from "node:readline";
 import { after, test } from "node:test";
-import { fileURLToPath, pathToFileURL } from "node:url";
+import { pathToFileURL } from "node:url";
 import { gunzipSync } from "node:zlib";
 import { button, elect, go, launch, open, serve } from "../e2e/browser.mjs";
 import { execute, stop } from "../e2e/programs.mjs";
@@ -16,7 +16,7 @@ import { differences, readRecording } from "../package/recording.mjs";
 import { assertElectsLeader } from "../e2e/smoke.mjs";
 import { download } from "../e2e/visitor.mjs";
 
-const root = fileURLToPath(new URL("../../", import.meta.url));
+const root = join(import.meta.dirname, "../..");
 const version = process.env.RAFTWERK_VERSION;
 const libraries = ["raftwerk", "raftwerk-core", "raftwerk-engine", "raftwerk-site", "raftwerk-trace"];
 const released = (name) => join(root, "release", name);
@@ -59,7 +59,7 @@ function removeEarlierBuilds() {
 
 function cargoInstall(args, env = {}) {
   const prefix = newDirectory();
-  execute("cargo", ["install", "--locked", "--root", prefix, ...args], { cwd: scratch, env: { ...process.env, ...env } });
+  execute("cargo", ["install", "--root", prefix, ...args], { cwd: scratch, env: { ...process.env, ...env } });
   return join(prefix, "bin/raftwerk");
 }
 
@@ -115,25 +115,13 @@ async function assertCommandWorks(binary) {
   await assertPageWorks(pathToFileURL(file).href);
 }
 
-/** The major versions of npm that the package is installed with, each with the major version of Node.js that it needs. */
-const NODE_FOR_NPM = { 11: 20, 12: 24 };
-
-/** A value for PATH that finds at least this version of Node.js. If ours is older, conda-forge's build is installed. */
-function pathWithNode(major) {
-  if (Number.parseInt(process.versions.node, 10) >= major) return process.env.PATH;
-  const prefix = join(scratch, `node-${major}`);
-  if (!existsSync(prefix)) {
-    const hasMicromamba = !spawnSync("micromamba", ["--version"]).error;
-    assert.ok(hasMicromamba, `This test needs Node.js ${major}, or micromamba to install it.`);
-    execute("micromamba", ["create", "--yes", "--prefix", prefix, "--channel", "conda-forge", `nodejs=${major}`]);
-  }
-  return [join(prefix, "bin"), process.env.PATH].join(delimiter);
-}
+/** The major versions of npm that the package is installed with. */
+const NPM_VERSIONS = [11, 12];
 
 function npmInstall(npmVersion, ...args) {
   const cwd = newDirectory();
   writeFileSync(join(cwd, "package.json"), '{ "private": true }');
-  const env = { ...process.env, PATH: pathWithNode(NODE_FOR_NPM[npmVersion]), CARGO_TARGET_DIR: wasmTargetDir };
+  const env = { ...process.env, CARGO_TARGET_DIR: wasmTargetDir };
   execute("npx", ["--yes", "--package", `npm@${npmVersion}`, "--", "npm", "install", "--no-audit", "--no-fund", ...args], { cwd, env });
   return cwd;
 }
@@ -213,7 +201,7 @@ test("cargo install from Git, which names a missing wasm target", () => assertCo
   return cargoInstall(args, { RAFTWERK_WASM_TARGET_DIR: wasmTargetDir });
 })));
 
-for (const npmVersion of Object.keys(NODE_FOR_NPM)) {
+for (const npmVersion of NPM_VERSIONS) {
   test(`npm ${npmVersion} installs the package from the tarball`, () => assertPackageWorks(npmInstall(npmVersion, released(`raftwerk-${version}.tgz`))));
   test(`npm ${npmVersion} installs the package from Git`, () => assertPackageWorks(withClone((url) => npmInstall(npmVersion, "--allow-git=root", `git+${url}`))));
 }

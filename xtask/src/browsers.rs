@@ -142,7 +142,7 @@ pub(crate) fn node_test(name_pattern: Option<&str>) -> Result<Command> {
     {
         node.env(HEADLESS_SHELL.env_variable, shell_path);
     }
-    node.args(["--test", "--test-reporter=./tests/reporter.mjs", "--test-reporter-destination=stdout"])
+    node.args(["--test", "--test-reporter=spec", "--test-reporter-destination=stdout"])
         .args(name_pattern.map(|name_pattern| format!("--test-name-pattern={name_pattern}")));
     Ok(node)
 }

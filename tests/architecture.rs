@@ -15,7 +15,7 @@ fn modules_named(name: &str) -> Vec<&str> {
         "engine" => vec!["executor", "raft", "sim"],
         "core" => include_str!("../crates/core/src/lib.rs")
             .lines()
-            .filter_map(|line| line.strip_prefix("pub mod ")?.strip_suffix(';'))
+            .filter_map(|line| line.strip_circumfix("pub mod ", ';'))
             .collect(),
         module => vec![module],
     }

@@ -101,7 +101,7 @@ impl Lot {
             1 | 3 => {
                 let mut text = self.links[place].clone().into_bytes();
                 self.mutate(&mut text);
-                String::from_utf8_lossy(&text).into_owned()
+                String::from_utf8_lossy_owned(text)
             }
             5 => {
                 let end = self.draw(self.links[place].len());

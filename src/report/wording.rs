@@ -160,7 +160,7 @@ fn forced_timeout_trace<'a>(session: &'a Session, trace: &[TraceEvent]) -> Optio
     let next_task = later_events.find(|event| {
         event.replica == role_change_event.replica && matches!(event.kind, TraceEventKind::Task { .. })
     })?;
-    Some(session.trace_at(forcing_action.step + 1)?).filter(|_| next_task.at_us == role_change_event.at_us)
+    session.trace_at(forcing_action.step + 1).filter(|_| next_task.at_us == role_change_event.at_us)
 }
 
 /// Describes a violation, and names the disks that had lost data before it.

@@ -2,8 +2,8 @@
 //! tests. A *release* build, with the profile `web`, is optimised for publishing.
 
 use crate::process::{cargo, command, empty_directory, root, run, step, target_dir};
-use crate::toolchain::{Toolchain, compiler};
-use crate::tools::{npm_tool, trunk, wasm_bindgen};
+use crate::toolchain::{compiler, require_wasm_target};
+use crate::tools::{npm_tool, search_path_with, trunk, wasm_bindgen};
 use anyhow::{Context, Result};
 use raftwerk_site::{Recipe, Site, package_docs, with_published_links};
 use std::env;
@@ -77,12 +77,15 @@ fn minify(site: &mut Site) -> Result<()> {
 
 /// Builds the page with `trunk build`, for the test that this still works, and returns its directory.
 pub(crate) fn trunk_site() -> Result<PathBuf> {
-    let toolchain = Toolchain::new(&[trunk()?, wasm_bindgen()?])?;
+    require_wasm_target()?;
+    let mut trunk = command(trunk()?.join("trunk"));
+    // Trunk rejects the conventional NO_COLOR=1.
+    trunk.env("PATH", search_path_with([wasm_bindgen()?])?).env_remove("NO_COLOR");
     let directory = target_dir().join("trunk");
     step("building the page with Trunk", || {
         // `--offline` stops Trunk from downloading its own tools, but it applies to Cargo too.
         run(cargo().args(["fetch", "--locked", "--quiet"]))?;
-        run(toolchain.command("trunk").args(["build", "--offline", "--log", "warn", "--dist"]).arg(&directory))
+        run(trunk.args(["build", "--offline", "--log", "warn", "--dist"]).arg(&directory))
     })?;
     Ok(directory)
 }

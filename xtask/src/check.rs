@@ -2,7 +2,7 @@
 
 use crate::failures::repeatable;
 use crate::process::{cargo, combine_results, run, step, target_dir};
-use crate::toolchain::Toolchain;
+use crate::toolchain::require_wasm_target;
 use crate::tools::npm_tool;
 use crate::{format, go};
 use anyhow::Result;
@@ -46,8 +46,8 @@ fn check_rust() -> Result<()> {
         }),
         step("Clippy, wasm", || {
             let target_args = ["--target", TARGET, "--features", "page", "--lib", "--bins", "--test", "web"];
-            let mut command = Toolchain::new(&[])?.command("cargo");
-            run(command.args(["clippy", "--quiet", "--keep-going"]).args(target_args).args(DENY_WARNINGS))
+            require_wasm_target()?;
+            run(cargo().args(["clippy", "--quiet", "--keep-going"]).args(target_args).args(DENY_WARNINGS))
         }),
         step("docs", || {
             let libraries = ["raftwerk", "raftwerk-core", "raftwerk-engine", "raftwerk-trace"];

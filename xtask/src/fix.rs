@@ -4,6 +4,7 @@ use crate::browsers::{node_test, nodejs};
 use crate::build::{quick_site, release_site};
 use crate::process::{run, step, target_dir};
 use crate::test::{cargo_for_product, cargo_test, cargo_test_crates};
+use crate::tools::require_nodejs;
 use crate::{format, go};
 use anyhow::Result;
 use std::process::Command;
@@ -42,6 +43,7 @@ pub(crate) fn confirm_translations() -> Result<()> {
 
 /// Rewrites the still figures of the reading pages.
 pub(crate) fn regenerate_figures(lesson: Option<&str>) -> Result<()> {
+    require_nodejs()?;
     let site = quick_site()?;
     step("drawing the figures", || {
         run(nodejs()?.arg("tests/capture/figures.mjs").args(lesson).env("RAFTWERK_SITE", &site))
@@ -51,6 +53,7 @@ pub(crate) fn regenerate_figures(lesson: Option<&str>) -> Result<()> {
 /// Rewrites the picture that is shown while the page loads, the reference screenshots, the manual's pictures and the
 /// README's animation.
 pub(crate) fn regenerate_pictures(quick: bool) -> Result<()> {
+    require_nodejs()?;
     let site = if quick {
         quick_site()?
     } else {

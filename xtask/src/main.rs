@@ -1,7 +1,7 @@
 //! Development tasks: set-up, building, serving, testing and releasing. See `docs/maintaining/development.md`.
 //!
-//! Tools go into a per-user cache. Browsers and Go for the tests, and a wasm compiler where rustup cannot add the
-//! target, are installed system-wide with `apt-get`: without asking as root or in CI, otherwise after confirmation.
+//! Tools go into a per-user cache. Browsers and Go for the tests are installed system-wide with `apt-get`: without
+//! asking as root or in CI, otherwise after confirmation.
 
 #![allow(clippy::disallowed_types, clippy::disallowed_methods, reason = "xtask runs in real time")]
 

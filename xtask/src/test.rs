@@ -6,8 +6,8 @@ use crate::failures::{repeatable, run_node_tests, run_rust_tests};
 use crate::go::GO;
 use crate::process::{cargo, combine_results, in_parallel, low_priority, root, run, step};
 use crate::release::{INSTALL_TESTS, build_packages, release_dir, test_install};
-use crate::toolchain::Toolchain;
-use crate::tools::wasm_bindgen;
+use crate::toolchain::require_wasm_target;
+use crate::tools::{require_nodejs, search_path_with, wasm_bindgen};
 use anyhow::{Result, ensure};
 use clap::{Args, ValueEnum};
 use raftwerk_site::TARGET;
@@ -85,6 +85,9 @@ pub(crate) fn test(options: &Options) -> Result<()> {
     options.check_names()?;
     let uses_node = matches!(options.part, Some(Part::E2e | Part::Release | Part::Install | Part::Hosting));
     ensure!(name_pattern.is_none() || uses_node, "--name applies to the parts e2e, release, install and hosting only");
+    if uses_node || matches!(options.part, None | Some(Part::Full)) {
+        require_nodejs()?;
+    }
     match options.part {
         None => quick_tier(options),
         Some(Part::Full) => full_tier(options),
@@ -131,7 +134,7 @@ fn quick_tier(options: &Options) -> Result<()> {
     // Pass only the files that contain `[quick]`, because some of the others need the npm package even to load.
     let mut paths = test_files(&E2E_DIRECTORIES)?;
     paths.retain(|path| file_contains(path, &QUICK_TESTS.replace('\\', "")));
-    Toolchain::new(&[])?;
+    require_wasm_target()?;
     let browser_tests = || run_node_tests(options.e2e_task(), &mut node_command, &paths);
     in_parallel(|| build(options, &paths).and_then(|()| step("quick browser tests", browser_tests)), quick_native_tests)
 }
@@ -146,7 +149,7 @@ fn full_tier(options: &Options) -> Result<()> {
     let paths = test_files(&E2E_DIRECTORIES)?;
     CHROMEDRIVER.require()?;
     GO.require()?;
-    Toolchain::new(&[])?;
+    require_wasm_target()?;
     // `test_web` shares the page's build directory, so the page is built first.
     let build_result = build(options, &paths);
     let browser_tests = || run_node_tests(options.e2e_task(), &mut node_command, &paths);
@@ -277,7 +280,9 @@ fn test_recorder() -> Result<()> {
 
 fn test_web() -> Result<()> {
     CHROME.require()?;
-    let mut command = Toolchain::new(&[wasm_bindgen()?])?.command("cargo");
+    require_wasm_target()?;
+    let mut command = cargo();
+    command.env("PATH", search_path_with([wasm_bindgen()?])?);
     command.args(["test", "--target", TARGET, "--test", "web"]);
     // With the settings of the quick build, only the test itself is compiled.
     command.args(["--profile", "quick", "--features", "page"]);
@@ -286,7 +291,7 @@ fn test_web() -> Result<()> {
     repeatable("test web", step("wasm tests in Chromium", || run(&mut command)))
 }
 
-/// The paths of the test files in some directories. Node.js 22 and later do not accept directories.
+/// The paths of the test files in some directories. The test runner does not accept directories.
 fn test_files(directories: &[&str]) -> Result<Vec<String>> {
     let mut paths = Vec::new();
     for directory in directories {

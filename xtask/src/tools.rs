@@ -3,16 +3,19 @@
 use crate::process::{cargo, command, is_ci, output, root, run, step};
 use anyhow::{Context, Result, ensure};
 use std::env;
+use std::ffi::OsString;
 use std::hash::{DefaultHasher, Hash, Hasher};
 use std::io::{IsTerminal, stdin};
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 use which::which;
 
-const TRUNK_VERSION: &str = "0.21.14";
+const TRUNK_VERSION: &str = "0.22.1";
 /// Must equal the version of the `wasm-bindgen` dependency in Cargo.toml.
-const WASM_BINDGEN_VERSION: &str = "0.2.130";
+const WASM_BINDGEN_VERSION: &str = "0.2.132";
 const YEW_FMT_VERSION: &str = "0.6.3";
+/// The oldest Node.js that the tests and the tools run on. The `engines` of each `package.json` name it too.
+const NODEJS_MAJOR_VERSION: u32 = 26;
 
 /// A tool's directory in the cache, locked against concurrent installs until the returned file is dropped.
 pub(crate) fn lock_cache_directory(name: &str) -> Result<(PathBuf, std::fs::File)> {
@@ -31,7 +34,7 @@ pub(crate) fn lock_cache_directory(name: &str) -> Result<(PathBuf, std::fs::File
 }
 
 /// The directory of a program from crates.io: on PATH if the version matches, otherwise in the cache.
-fn cargo_tool(crate_name: &str, program: &str, version: &str) -> Result<PathBuf> {
+fn cargo_tool(crate_name: &str, program: &str, version: &str, features: &[&str]) -> Result<PathBuf> {
     let has_version = |path: &Path| {
         output(command(path).arg("--version")).is_some_and(|text| text.split_whitespace().any(|word| word == version))
     };
@@ -43,50 +46,68 @@ fn cargo_tool(crate_name: &str, program: &str, version: &str) -> Result<PathBuf>
     if !has_version(&bin_directory.join(program)) {
         step(&format!("building {crate_name} {version} (once, into {})", directory.display()), || {
             let build_directory = directory.join("build");
-            let install = |options: &[&str]| {
-                run(cargo()
-                    .args(["install", crate_name, "--version", version, "--debug", "--no-default-features", "--root"])
-                    .arg(&directory)
-                    .args(options)
-                    // Optimising a tool's dependencies would take minutes, to save seconds.
-                    .args(["--config", r#"profile.dev.package."*".opt-level=0"#])
-                    .env("CARGO_PROFILE_DEV_DEBUG", "0")
-                    .env("CARGO_TARGET_DIR", &build_directory))
-            };
-            install(&["--locked"]).or_else(|_| {
-                // A registry mirror may lack a version that the tool's lock file names.
-                eprintln!("warning: {crate_name} does not install with its lock file; trying without --locked");
-                install(&[])
-            })?;
+            run(cargo()
+                .args(["install", crate_name, "--version", version, "--debug", "--no-default-features"])
+                .args(features.iter().flat_map(|feature| ["--features", feature]))
+                .arg("--root")
+                .arg(&directory)
+                // Optimising a tool's dependencies would take minutes, to save seconds.
+                .args(["--config", r#"profile.dev.package."*".opt-level=0"#])
+                .env("CARGO_PROFILE_DEV_DEBUG", "0")
+                .env("CARGO_TARGET_DIR", &build_directory))?;
             Ok(fs_err::remove_dir_all(build_directory)?)
         })?;
     }
     Ok(bin_directory)
 }
 
+/// A value for PATH that finds the programs in these directories first.
+pub(crate) fn search_path_with(directories: impl IntoIterator<Item = PathBuf>) -> Result<OsString> {
+    let current_path = env::var_os("PATH").unwrap_or_default();
+    Ok(env::join_paths(directories.into_iter().chain(env::split_paths(&current_path)))?)
+}
+
 /// The directory that contains `trunk`.
 pub(crate) fn trunk() -> Result<PathBuf> {
-    cargo_tool("trunk", "trunk", TRUNK_VERSION)
+    // Trunk does not compile without a TLS library, and rustls needs no system package.
+    cargo_tool("trunk", "trunk", TRUNK_VERSION, &["rustls"])
 }
 
 /// The directory that contains `wasm-bindgen` and its test runner.
 pub(crate) fn wasm_bindgen() -> Result<PathBuf> {
-    cargo_tool("wasm-bindgen-cli", "wasm-bindgen", WASM_BINDGEN_VERSION)
+    cargo_tool("wasm-bindgen-cli", "wasm-bindgen", WASM_BINDGEN_VERSION, /* features */ &[])
 }
 
 /// The directory that contains `yew-fmt`.
 pub(crate) fn yew_fmt() -> Result<PathBuf> {
-    cargo_tool("yew-fmt", "yew-fmt", YEW_FMT_VERSION)
+    cargo_tool("yew-fmt", "yew-fmt", YEW_FMT_VERSION, /* features */ &[])
+}
+
+/// Fails unless a supported version of Node.js is on PATH.
+pub(crate) fn require_nodejs() -> Result<()> {
+    check_nodejs_version(output(command("node").arg("--version")).as_deref())
+}
+
+/// `version` is what `node --version` prints, such as `v26.1.0`, or `None` if Node.js is missing.
+fn check_nodejs_version(version: Option<&str>) -> Result<()> {
+    let major_version = version.and_then(|version| version.trim_prefix('v').split('.').next()?.parse::<u32>().ok());
+    ensure!(
+        major_version.is_some_and(|major_version| major_version >= NODEJS_MAJOR_VERSION),
+        "this command needs Node.js {NODEJS_MAJOR_VERSION} or later, but found {}: https://nodejs.org",
+        version.unwrap_or("none"),
+    );
+    Ok(())
 }
 
 /// The `node_modules` directory with the packages of `tools/package-lock.json`.
 pub(crate) fn node_modules() -> Result<PathBuf> {
+    require_nodejs()?;
     let manifest_directory = root().join("tools");
     let mut hasher = DefaultHasher::new();
     fs_err::read(manifest_directory.join("package-lock.json"))?.hash(&mut hasher);
     let (directory, _lock) = lock_cache_directory(&format!("npm-{:016x}", hasher.finish()))?;
     if !directory.join("done").is_file() {
-        which("npm").context("this command needs Node.js 20 or later, with npm: https://nodejs.org")?;
+        which("npm").context("this command needs npm, which comes with Node.js: https://nodejs.org")?;
         step(&format!("installing the npm tools (once, into {})", directory.display()), || {
             for name in ["package.json", "package-lock.json"] {
                 fs_err::copy(manifest_directory.join(name), directory.join(name))?;
@@ -140,4 +161,18 @@ pub(crate) fn apt_install(packages: &[&str]) -> Result<()> {
         run(apt_get().arg("update"))?;
         run(apt_get().args(["install", "-y", "--no-install-recommends"]).args(packages))
     })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::check_nodejs_version;
+
+    #[test]
+    fn an_old_or_missing_nodejs_is_refused_with_the_version_that_is_needed() {
+        let refusal = |version| check_nodejs_version(version).unwrap_err().to_string();
+        assert!(refusal(Some("v24.15.0")).contains("needs Node.js 26 or later, but found v24.15.0"));
+        assert!(refusal(None).contains("needs Node.js 26 or later, but found none"));
+        assert!(check_nodejs_version(Some("v26.0.0")).is_ok());
+        assert!(check_nodejs_version(Some("v100.1.0")).is_ok());
+    }
 }

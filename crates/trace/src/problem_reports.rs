@@ -121,8 +121,8 @@ impl ProblemReports {
             format,
             time,
         };
-        let line_source = LineSource { file: file.to_owned(), origin: origin(line).to_owned() };
-        let line_source = Some(line_source).filter(|_| matches!(format, Format::Etcd | Format::Hashicorp));
+        let line_source = matches!(format, Format::Etcd | Format::Hashicorp)
+            .then(|| LineSource { file: file.to_owned(), origin: origin(line).to_owned() });
         if let (Some(LineSource { file, origin }), Some(stamp)) = (&line_source, time) {
             let is_replication = problem == Problem::UnreachablePeer && !statement.as_str().ends_with("RPC");
             let claim = if is_replication { Claim::Replicates } else { Claim::None };

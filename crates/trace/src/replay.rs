@@ -339,7 +339,7 @@ fn match_messages(events: &[Event], calls: &Calls, logs_all_arrivals: bool) -> V
             && let Some(sent) = event.what.peer().and_then(|&peer| open_vote_requests.remove(&(peer, event.node)))
         {
             let request: &mut MessageInFlight = &mut messages[sent];
-            request.arrives = Some(index).filter(|_| event.at_us <= events[request.sent].at_us + REACTION_MAX_US);
+            request.arrives = (event.at_us <= events[request.sent].at_us + REACTION_MAX_US).then_some(index);
         }
         match &event.what {
             EventKind::Send(message) => {

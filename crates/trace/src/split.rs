@@ -338,8 +338,7 @@ impl Splitter {
                 !matches!(format, Format::Kafka | Format::Hashicorp) && part.nodes.len() > usize::from(REPLICAS_MAX);
         }
         part.record_first_mentions(format, &record.parsed_line);
-        part.serialized_records =
-            postcard::to_extend(record, std::mem::take(&mut part.serialized_records)).expect("records are plain data");
+        postcard::to_extend(record, &mut part.serialized_records).expect("records are plain data");
         part.record_count += 1;
         part.understood_count += usize::from(record.parsed_line.counts_as_understood());
         Limit::Sections.check(self.parts.len())

@@ -106,7 +106,7 @@ impl Code {
 
 fn string(tokens: &[TokenTree]) -> Option<String> {
     let [TokenTree::Literal(literal)] = tokens else { return None };
-    Some(literal.to_string().strip_prefix('"')?.strip_suffix('"')?.to_owned())
+    Some(literal.to_string().strip_circumfix('"', '"')?.to_owned())
 }
 
 fn call(tokens: TokenStream) -> Option<(String, Vec<String>)> {

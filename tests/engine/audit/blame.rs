@@ -303,8 +303,7 @@ fn is_cured_by_read_index(session: &Session) -> bool {
 
 pub fn audit(session: &Session, states: &[&Sim], chain: &Value, report: &mut Report) -> Result<(), String> {
     let (blame, links) = (&chain["blame"], chain["links"].as_array().unwrap());
-    let require =
-        |holds: bool, fault: &str| holds.then_some(()).ok_or_else(|| format!("{fault}: {}", blame["effect"]["code"]));
+    let require = |holds: bool, fault: &str| holds.ok_or_else(|| format!("{fault}: {}", blame["effect"]["code"]));
     if links.iter().any(|link| link["is_cause"] == true && link["args"]["kind"] == "local_reads") {
         report.reach("local_reads", String::new);
         require(is_cured_by_read_index(session), "ReadIndex does not help")?;

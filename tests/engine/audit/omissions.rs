@@ -133,7 +133,7 @@ fn shows_refusal(past: &Past, links: &[Value]) -> bool {
 }
 
 pub fn audit(session: &Session, past: &Past, chain: &Value, report: &mut Report) -> Result<(), &'static str> {
-    let require = |holds: bool, fault| holds.then_some(()).ok_or(fault);
+    let require = |holds: bool, fault| holds.ok_or(fault);
     let (topic, links) = (chain["about"].as_str().unwrap(), chain["links"].as_array().unwrap());
     let (last, changes) = (&links[links.len() - 1], session.base().protocol.changes());
     match topic {

@@ -100,7 +100,7 @@ impl Term {
 fn replay(session: &Session, fragment: &str) -> Option<BTreeMap<u32, Term>> {
     let mut run = Session::from_run(Run::from_link(fragment).ok()??).ok()?;
     let is_fault = |it: &Placed| {
-        let command = Some(it.command).filter(|_| it.step >= session.position());
+        let command = (it.step >= session.position()).then_some(it.command);
         matches!(
             command,
             Some(Command::Crash { .. } | Command::Restart { .. } | Command::Heal | Command::SetCut { .. })

@@ -292,7 +292,7 @@ impl Inquiry {
             Topic::Violation => {
                 builder.explain_violation(*sim.violations().first()?);
                 // If the chain already blames a setting of the protocol, no fault needs to be tested.
-                return Some(Effect::Violation).filter(|_| builder.links.iter().all(|link| !link.is_cause));
+                return builder.links.iter().all(|link| !link.is_cause).then_some(Effect::Violation);
             }
             Topic::Stall => return Some(builder.explain_stall(self.stall()?)),
             Topic::Loss => {

@@ -112,7 +112,7 @@ pub(super) fn to_link_error(error: v1::PayloadError) -> LinkError {
 
 /// Verifies the envelope and returns its payload; `None` for an empty fragment.
 pub(super) fn unwrap_payload(fragment: &str) -> Result<Option<Vec<u8>>, LinkError> {
-    let text = fragment.strip_prefix('#').unwrap_or(fragment);
+    let text = fragment.trim_prefix('#');
     if text.is_empty() {
         return Ok(None);
     }

@@ -531,7 +531,7 @@ impl<'a> EvidenceCollector<'a> {
             EventKind::Note(Note::Pause { .. }) if is_in_office && !evidence.was_cut_off => {
                 evidence.last_before_restart = evidence
                     .last_before_restart
-                    .or(Some(position).filter(|_| self.trace_index.starts_next(event.node, position)));
+                    .or(self.trace_index.starts_next(event.node, position).then_some(position));
             }
             // Without a later term, only the lack of a quorum makes a leader step down.
             EventKind::Note(Note::LostLeader(lost_leader))

@@ -58,8 +58,10 @@ pub(super) fn read(text: &str) -> Option<(String, ParsedLine)> {
     // A cheap test that spares most other lines the parser. The last field is `message`, `cut` or a string.
     let may_be_recorded =
         text.starts_with("{\"time\":") && ["}}", "true}", "\"}"].iter().any(|suffix| text.ends_with(suffix));
-    let Line { time, node, group, event, message, cut } =
-        serde_json::from_str(Some(text).filter(|_| may_be_recorded)?).ok()?;
+    if !may_be_recorded {
+        return None;
+    }
+    let Line { time, node, group, event, message, cut } = serde_json::from_str(text).ok()?;
     let Message { id, kind, from, to, term, index, log_term, entries, commit, ok } = message;
     let (kind, is_answer) = match kind {
         wire::Kind::PreVote => (Kind::PreVote, false),

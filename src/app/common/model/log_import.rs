@@ -56,7 +56,7 @@ impl Imported {
     /// Encodes the result for the page of the same build. This is not a storage format.
     #[must_use]
     pub fn to_bytes(&self) -> Vec<u8> {
-        postcard::to_allocvec(self).unwrap_or_default()
+        postcard::to_vec(self).unwrap_or_default()
     }
 
     #[must_use]

@@ -158,7 +158,7 @@ impl Claim<'_> {
 
     fn term_at(&self, index: u64) -> Option<u64> {
         let log = log(self.after, self.node);
-        let start = Some(log.start().epoch).filter(|_| index == log.start().end_offset);
+        let start = (index == log.start().end_offset).then_some(log.start().epoch);
         start.or_else(|| Some(log.get(index.checked_sub(1)?)?.epoch)).map(u64::from)
     }
 

@@ -25,7 +25,7 @@ impl Bundle {
     /// Encodes the bundle. Each run is decompressed first, so that the compression can exploit what the runs share.
     pub fn pack(self, kind: DocumentKind) -> Result<Vec<u8>, PayloadError> {
         let runs = self.runs.iter().map(|run_payload| decompress(run_payload)).collect::<Result<_, _>>()?;
-        let uncompressed = postcard::to_allocvec(&Self { runs, ..self }).map_err(|_| PayloadError::Malformed)?;
+        let uncompressed = postcard::to_vec(&Self { runs, ..self }).map_err(|_| PayloadError::Malformed)?;
         if uncompressed.len() > UNPACKED_MAX {
             return Err(PayloadError::TooLarge);
         }
@@ -35,10 +35,9 @@ impl Bundle {
     /// `None` if the payload is of another kind.
     pub fn unpack(kind: DocumentKind, payload: &[u8]) -> Result<Option<Self>, PayloadError> {
         let Some(compressed_bundle) = payload.strip_prefix(&[kind as u8]) else { return Ok(None) };
-        match postcard::take_from_bytes::<Self>(&decompress(compressed_bundle)?) {
-            Ok((Self { json, runs }, [])) => Ok(Some(Self { json, runs: runs.into_iter().map(compress).collect() })),
-            _ => Err(PayloadError::Malformed),
-        }
+        let Self { json, runs } =
+            postcard::from_bytes_exact(&decompress(compressed_bundle)?).map_err(|_| PayloadError::Malformed)?;
+        Ok(Some(Self { json, runs: runs.into_iter().map(compress).collect() }))
     }
 }
 

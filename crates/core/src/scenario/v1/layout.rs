@@ -495,7 +495,7 @@ fn into_scenario(layout: Layout) -> Option<wire::Scenario> {
 /// # Panics
 /// Never: every scenario has a binary form.
 pub fn pack(scenario: wire::Scenario) -> Vec<u8> {
-    let uncompressed = postcard::to_allocvec(&into_layout(scenario)).expect("every record has a binary form");
+    let uncompressed = postcard::to_vec(&into_layout(scenario)).expect("every record has a binary form");
     compress(uncompressed)
 }
 
@@ -521,8 +521,7 @@ pub fn unpack(bytes: &[u8]) -> Result<wire::Scenario, PayloadError> {
 }
 
 fn parse(uncompressed: &[u8]) -> Option<wire::Scenario> {
-    let (layout, _) = postcard::take_from_bytes::<Layout>(uncompressed).ok().filter(|(_, rest)| rest.is_empty())?;
-    into_scenario(layout)
+    into_scenario(postcard::from_bytes_exact(uncompressed).ok()?)
 }
 
 pub(super) fn decompress(bytes: &[u8]) -> Result<Vec<u8>, PayloadError> {

@@ -73,11 +73,11 @@ impl Sim {
                 .map(|_| ())
                 .ok_or(CommandError::NoElectionTimer(replica)),
             Command::Edit { replica, edit } => {
-                running_raft_client(replica)?.replica().accepts(edit).then_some(()).ok_or(CommandError::InvalidEdit)
+                running_raft_client(replica)?.replica().accepts(edit).ok_or(CommandError::InvalidEdit)
             }
-            Command::NumberEntries => (self.steps == 0 && self.open_step.is_none() && at_us == 0)
-                .then_some(())
-                .ok_or(CommandError::InvalidEdit),
+            Command::NumberEntries => {
+                (self.steps == 0 && self.open_step.is_none() && at_us == 0).ok_or(CommandError::InvalidEdit)
+            }
             Command::SpaceTimers { .. } => {
                 if self.election_timers().len() < 2 {
                     Err(CommandError::NothingToSpace)

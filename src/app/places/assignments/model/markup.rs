@@ -111,7 +111,7 @@ fn tag_end(text: &[u8], reads_quotes: bool) -> Result<usize, usize> {
             b'<' => return Err(offset),
             b'=' if reads_quotes => {
                 // Quoted-printable text writes "=3D".
-                let value = text[offset..].strip_prefix(b"3D").unwrap_or(&text[offset..]).trim_ascii_start();
+                let value = text[offset..].trim_prefix(b"3D").trim_ascii_start();
                 let quote = match value {
                     // CSV doubles a quotation mark, and JSON escapes it.
                     [b'"', b'"', next, ..] if !b" \n/>".contains(next) => &value[..2],

@@ -33,7 +33,7 @@ fn every_route_survives_printing_and_parsing() {
         let random = &mut Random::new(seed);
         let [name, title, foreign] = [(); 3].map(|()| random.text());
         let [chapter, variant, experiment, select] =
-            [(); 4].map(|()| Some(random.text()).filter(|_| random.pick(&[true, false])));
+            [(); 4].map(|()| random.pick(&[true, false]).then(|| random.text()));
         let flag = random.pick(&[true, false]);
         let (subject, fragment) = random.pick(&[
             (Subject::Sandbox, ""),
@@ -46,7 +46,7 @@ fn every_route_survives_printing_and_parsing() {
             (Subject::Assignment { code: name.clone(), title, collects_results: flag }, ""),
             (Subject::NEW_ASSIGNMENT, ""),
         ]);
-        let screen = Some(random.pick(&Screen::ALL).0).filter(|_| random.pick(&[true, false]));
+        let screen = random.pick(&[true, false]).then(|| random.pick(&Screen::ALL).0);
         let route = Route {
             subject,
             fragment: fragment.into(),

@@ -42,7 +42,7 @@ fn Row(RowProps { saved_run, send }: &RowProps) -> Html {
     });
     let node_count_text = saved_run.run.as_ref().map(|run| label!("saved-nodes", count = run.replicas));
     // A run without a title already has the summary as its name.
-    let details = [Some(summary).filter(|_| !title.is_empty()), node_count_text, date];
+    let details = [(!title.is_empty()).then_some(summary), node_count_text, date];
     let (id, download_name) = (saved_run.id.clone(), format!("{}.json", file_name(&display_name)));
     let on_download = Callback::from(move |_| {
         if let Some(text) = store::export(&id, &Browser) {

@@ -13,10 +13,9 @@ use super::scan::{ENTRIES_MAX, scan};
 use super::submission::END;
 use crate::scenario::plain;
 use encoding_rs::UTF_8;
-use mail_parser::decoders::base64::base64_decode;
 use mail_parser::decoders::html::html_to_text;
 use mail_parser::mailbox::mbox::MessageIterator;
-use mail_parser::{Message, MessageParser, MessagePart, MimeHeaders, PartType};
+use mail_parser::{MessageParser, MessagePart, MessageRef, PartKind};
 
 /// How deeply mails may be attached to each other.
 const DEPTH_MAX: usize = 10;
@@ -53,34 +52,33 @@ fn with_origin(name: &str, mut results: Vec<MailResult>) -> Vec<MailResult> {
     results
 }
 
-/// Decodes a Base64 part that the library has left undecoded, because it is truncated or followed by other text, such
-/// as a mailing list's footer.
-fn salvage_base64(part: &MessagePart<'_>) -> Option<Vec<u8>> {
-    part.content_transfer_encoding()
-        .filter(|encoding| part.is_encoding_problem && encoding.eq_ignore_ascii_case("base64"))?;
-    let is_base64 = |line: &&str| line.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"+/=".contains(&byte));
-    base64_decode(part.text_contents()?.lines().take_while(is_base64).collect::<String>().as_bytes())
-}
-
-fn results_in_part(part: &MessagePart<'_>, depth: usize) -> Vec<MailResult> {
-    let intact_count = |results: &Vec<MailResult>| results.iter().filter(|(_, symbols)| is_intact(symbols)).count();
-    let mut results = match &part.body {
-        PartType::Multipart(_) => return Vec::new(),
-        PartType::Message(message) => return results_in_message(message, depth + 1),
-        PartType::Html(html) => {
-            // `html_to_text` mistakes a result in angle brackets for a tag, and drops it. So scan both the HTML and its
-            // text, and keep the reading with more intact results.
-            let readings = [html, html_to_text(html).as_str()].map(results_in_text);
-            readings.into_iter().max_by_key(|results| (intact_count(results), results.len())).unwrap_or_default()
-        }
-        // A saved mail is often attached as an ordinary file.
-        _ if split::has_raw_headers(part.contents()) => results_in_source(part.contents(), depth + 1)
+/// The results in the content of a part that is neither HTML nor declared as a mail.
+fn results_in_content(content: &[u8], depth: usize) -> Vec<MailResult> {
+    // A saved mail is often attached as an ordinary file.
+    if split::has_raw_headers(content) {
+        return results_in_source(content, depth + 1)
             .into_iter()
             .map(|(origin, _, symbols)| (origin, symbols))
-            .collect(),
-        _ => results_in_bytes(part.contents()),
+            .collect();
+    }
+    results_in_bytes(content)
+}
+
+fn results_in_part(part: MessagePart<'_>, depth: usize) -> Vec<MailResult> {
+    let intact_count = |results: &Vec<MailResult>| results.iter().filter(|(_, symbols)| is_intact(symbols)).count();
+    let results = match part.kind() {
+        PartKind::Multipart => return Vec::new(),
+        PartKind::Message(message) => return results_in_message(message, depth + 1),
+        PartKind::Html => {
+            // `html_to_text` mistakes a result in angle brackets for a tag, and drops it. So scan both the HTML and its
+            // text, and keep the reading with more intact results.
+            let html = part.text().unwrap_or_default();
+            let readings = [results_in_text(&html), results_in_text(&html_to_text(&html))];
+            readings.into_iter().max_by_key(|results| (intact_count(results), results.len())).unwrap_or_default()
+        }
+        PartKind::Text => results_in_content(part.text().unwrap_or_default().as_bytes(), depth),
+        PartKind::Binary | PartKind::InlineBinary => results_in_content(&part.decoded(), depth),
     };
-    results.extend(salvage_base64(part).iter().flat_map(|bytes| results_in_bytes(bytes)));
     let media_type = part
         .content_type()
         .map(|content_type| format!("{}/{}", content_type.ctype(), content_type.subtype().unwrap_or_default()));
@@ -100,15 +98,13 @@ fn is_inline_image(part: &MessagePart<'_>) -> bool {
         && !part.content_disposition().is_some_and(|disposition| disposition.is_attachment())
 }
 
-fn results_in_message(message: &Message<'_>, depth: usize) -> Vec<MailResult> {
+fn results_in_message(message: MessageRef<'_>, depth: usize) -> Vec<MailResult> {
     if depth > DEPTH_MAX {
         return vec![(String::new(), UNDECODED.to_owned())];
     }
     let mut results = Vec::<MailResult>::new();
     // A mail often has its body both as text and as HTML, so a repeated result is listed once.
-    for result in
-        message.parts.iter().filter(|part| !is_inline_image(part)).flat_map(|part| results_in_part(part, depth))
-    {
+    for result in message.parts().filter(|part| !is_inline_image(part)).flat_map(|part| results_in_part(part, depth)) {
         let (_, symbols) = &result;
         if symbols == NO_RESULT || !results.contains(&result) {
             results.push(result);
@@ -130,7 +126,7 @@ fn results_in_message(message: &Message<'_>, depth: usize) -> Vec<MailResult> {
 
 fn results_in_mail(source: &[u8], depth: usize) -> Vec<MailResult> {
     let mut results =
-        MessageParser::new().parse(source).map(|message| results_in_message(&message, depth)).unwrap_or_default();
+        MessageParser::new().parse(source).map_or_default(|message| results_in_message(message.root(), depth));
     // Text that was pasted around a mail belongs to none of its parts.
     results.append(&mut results_in_bytes(split::epilogue(source)));
     let mut stray_results = results_in_bytes(source);

@@ -2,7 +2,7 @@
 //! *source* is its raw text, with all headers.
 
 use encoding_rs::Encoding;
-use mail_parser::{MessageParser, MimeHeaders};
+use mail_parser::MessageParser;
 
 /// The source of a mail has one of these headers. The summary above a quoted or forwarded text has none.
 const SOURCE_HEADERS: [&str; 5] =
@@ -70,7 +70,7 @@ fn header_block(bytes: &[u8]) -> &[u8] {
 /// The last line of the multipart mail with these headers.
 fn closing_line(headers: &[u8]) -> Option<String> {
     let message = MessageParser::new().parse_headers(headers)?;
-    Some(format!("--{}--", message.content_type()?.attribute("boundary")?))
+    Some(format!("--{}--", message.root_part().content_type()?.attribute("boundary")?))
 }
 
 /// The line number and the offset of each mail in a normalized text. Attached mails stay inside their mail.

@@ -77,6 +77,18 @@ fn a_result_is_read_once_through_every_layer() {
 }
 
 #[test]
+fn a_comment_after_the_transfer_encoding_hides_no_result() {
+    let part = encoded("text/plain", result("ann")).replace("base64", "base64 (a comment)");
+    assert_eq!(ids(mail("a", &part)), ["ann"]);
+}
+
+#[test]
+fn a_boundary_on_a_folded_line_adds_no_false_notice() {
+    let parts = multipart("mixed", &["\nHello".into(), encoded("text/plain", result("ann"))]);
+    assert_eq!(ids(mail("a", &parts.replace("boundary=", "boundary=\n\t"))), ["ann"]);
+}
+
+#[test]
 fn every_mail_and_attachment_without_a_result_is_named() {
     let word = encoded("application/msword; name=\"=?gbk?B?1/fStQ==?=.docx\"", "PK\u{3}\u{4}");
     let mails = [

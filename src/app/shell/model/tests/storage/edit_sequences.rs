@@ -244,7 +244,7 @@ impl Pair {
 
     /// The rule for storing: only an entry that this tab has seen is replaced.
     fn save(&mut self, stored: &mut BTreeMap<u64, Texts>, new_id: u64) {
-        let texts = Some(self.model.texts().clone()).filter(|_| !self.is_blank());
+        let texts = (!self.is_blank()).then(|| self.model.texts().clone());
         let model = &mut self.model;
         model.is_unsaved = texts != model.seen && self.tab.browser.failures != 0;
         if texts != model.seen && !model.is_unsaved {

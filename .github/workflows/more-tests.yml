@@ -39,12 +39,12 @@ jobs:
       # A newcomer has the latest Rust. The other job tests the oldest supported version.
       RUSTUP_TOOLCHAIN: stable
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
-      - uses: actions/setup-node@v5
+      - uses: actions/setup-node@v7
         with:
-          node-version: 24
+          node-version: 26
       - run: rustup toolchain install stable --profile minimal --no-self-update
       - name: Use Chrome, because AppArmor denies this image's Chromium its sandbox
         if: runner.os == 'Linux'

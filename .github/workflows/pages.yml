@@ -21,21 +21,21 @@ jobs:
       contents: read
       pages: read
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           # The commit that was tested, because main may have moved since.
           ref: ${{ github.event.workflow_run.head_sha || github.sha }}
       - id: pages
         uses: actions/configure-pages@v6
-      - uses: actions/setup-node@v5
+      - uses: actions/setup-node@v7
         with:
-          node-version: 24
-      - uses: actions/cache@v5
+          node-version: 26
+      - uses: actions/cache@v6
         with:
           path: ~/.cache/raftwerk/tools
           key: tools-${{ runner.os }}-${{ hashFiles('tools/package-lock.json', 'xtask/src/tools.rs') }}
-      - run: rustup toolchain install 1.95 --profile minimal --target wasm32-unknown-unknown
-      - run: cargo +1.95 xtask dist --base-url "$BASE_URL"
+      - run: rustup toolchain install 1.100 --profile minimal --target wasm32-unknown-unknown
+      - run: cargo +1.100 xtask dist --base-url "$BASE_URL"
         env:
           BASE_URL: ${{ steps.pages.outputs.base_url }}
       - uses: actions/upload-pages-artifact@v5

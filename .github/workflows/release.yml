@@ -12,7 +12,7 @@ jobs:
     permissions:
       contents: read
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           # The install tests use Cargo on a clone, which must not be shallow.
           fetch-depth: 0
@@ -23,11 +23,11 @@ jobs:
           git config --global --add safe.directory "$GITHUB_WORKSPACE/.git"
       - name: Check that the tag names this version
         run: grep --line-regexp --fixed-strings "version = \"${GITHUB_REF_NAME#v}\"" Cargo.toml
-      - uses: actions/setup-node@v5
+      - uses: actions/setup-node@v7
         with:
-          node-version: 24
-      - run: rustup toolchain install 1.95 --profile minimal --target wasm32-unknown-unknown
-      - run: cargo +1.95 xtask release
+          node-version: 26
+      - run: rustup toolchain install 1.100 --profile minimal --target wasm32-unknown-unknown
+      - run: cargo +1.100 xtask release
       - name: Check that the command needs no glibc after 2.34
         run: |
           tar -xzf release/raftwerk-*-linux-gnu.tar.gz -C "$RUNNER_TEMP"
@@ -35,7 +35,7 @@ jobs:
           test "$needed" -le 34
       - name: Take the notes from the changelog
         run: awk -v version="${GITHUB_REF_NAME#v}" '/^## / { is_current = $2 == version; next } is_current' CHANGELOG.md > release/notes.md
-      - uses: actions/upload-artifact@v6
+      - uses: actions/upload-artifact@v7
         with:
           name: release
           path: |
@@ -49,7 +49,7 @@ jobs:
     permissions:
       contents: write
     steps:
-      - uses: actions/download-artifact@v7
+      - uses: actions/download-artifact@v8
         with:
           name: release
       - run: gh release create "$GITHUB_REF_NAME" --verify-tag --title "Raftwerk ${GITHUB_REF_NAME#v}" --notes-file notes.md raftwerk-*

@@ -11,7 +11,7 @@ on:
 
 env:
   CARGO_INCREMENTAL: 0
-  RUSTUP_TOOLCHAIN: "1.95"
+  RUSTUP_TOOLCHAIN: "1.100"
 
 jobs:
   debian:
@@ -25,18 +25,18 @@ jobs:
     env:
       RAFTWERK_TOOLS: /opt/raftwerk-tools
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
       - name: Let Git read the checkout, which belongs to the runner's user
         run: git config --system --add safe.directory "$GITHUB_WORKSPACE"
-      - uses: actions/setup-node@v5
+      - uses: actions/setup-node@v7
         with:
-          node-version: 24
-      - uses: actions/cache@v5
+          node-version: 26
+      - uses: actions/cache@v6
         with:
           path: ${{ env.RAFTWERK_TOOLS }}
           key: tools-${{ inputs.task }}-${{ hashFiles('tools/package-lock.json', 'xtask/src/tools.rs') }}
-      - run: rustup toolchain install 1.95 --profile minimal --component clippy,rustfmt --target wasm32-unknown-unknown
+      - run: rustup toolchain install 1.100 --profile minimal --component clippy,rustfmt --target wasm32-unknown-unknown
       # Firefox does not start as root if another user owns the home directory.
       - run: HOME=/root cargo xtask ${{ inputs.task }}

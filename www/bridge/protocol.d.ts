@@ -10,7 +10,7 @@ export interface Failure {
 }
 
 /** See `Content` in `src/app/places/assignments/model/collection.rs`. */
-export type Content = { text: string } | { mail: MailItem[] } | { retried: MailItem[] } | { undecoded: string } | "unreadable";
+export type Content = { text: string } | { utf16: [text: string, asUtf8: string] } | { mail: MailItem[] } | { retried: MailItem[] } | { undecoded: string } | "unreadable";
 export type MailItem = [origin: string, line: number, symbols: string];
 
 /** Events that the scripts send. */

@@ -5,7 +5,7 @@ import { openLink } from "./links.js";
 import { MailReader, isMail } from "./mail.js";
 import { offerRetry } from "./retry.js";
 import { isSavedFile, openSavedFile } from "./saved-file.js";
-import { readText } from "./text.js";
+import { declaresUtf16, readText } from "./text.js";
 
 /** @import { Content } from "./protocol.js" */
 
@@ -59,13 +59,16 @@ async function collect(sources) {
     // A student's mail may quote the assignment's link.
     if (sources.length === 1 && openLink(text, { isAlone: true })) return;
     room -= file.size;
+    const asUtf8 = await declaresUtf16(file) ? await file.text() : undefined;
+    // Mail in another encoding was appended to the file, and cannot be decoded there.
+    if (asUtf8 && isMail(asUtf8)) contents.push([name, "unreadable"]);
     if (isMail(text)) {
       send("results", "");
       const mail = await reader.read(file);
       contents.push([name, mail ? { mail } : { undecoded: text }]);
       if (reader.isUnavailable) unreadMails.push([name, file]);
     } else {
-      contents.push([name, { text }]);
+      contents.push([name, asUtf8 ? { utf16: [text, asUtf8] } : { text }]);
     }
   }
   reader.close();

@@ -13,6 +13,15 @@ export const readText = (file) => new Promise((resolve, reject) => {
 });
 
 /**
+ * Whether a file starts with the byte order mark of UTF-16.
+ * @param {Blob} file
+ */
+export async function declaresUtf16(file) {
+  const [first, second] = new Uint8Array(await file.slice(0, 2).arrayBuffer());
+  return first === 0xff && second === 0xfe || first === 0xfe && second === 0xff;
+}
+
+/**
  * Whether a file is text that has been read without loss.
  * @param {Blob} file
  * @param {string} text The result of `readText`.

@@ -35,6 +35,9 @@ pub type ReceivedResult = (String, usize, String);
 #[serde(rename_all = "snake_case")]
 pub enum Content {
     Text(String),
+    /// A file that declares UTF-16, and the same bytes read as UTF-8. If files were joined, the mark applies only to the
+    /// first. A result is ASCII, so the second reading has those of the others.
+    Utf16(String, String),
     /// What the worker has found in mail.
     Mail(Vec<ReceivedResult>),
     /// The same for a mail that was first added as [`Self::Undecoded`].
@@ -44,6 +47,20 @@ pub enum Content {
     Unreadable,
 }
 
+/// Adds what only a second reading of the same file has found. That reading may garble the results of the first, which
+/// come before the others, so a damaged one among that many is left out.
+fn with_further_results(mut results: Vec<ReceivedResult>, second_reading: Vec<ReceivedResult>) -> Vec<ReceivedResult> {
+    let first_count = results.len();
+    for (index, result) in second_reading.into_iter().enumerate() {
+        let (.., symbols) = &result;
+        let is_known = results[..first_count].iter().any(|(.., known_symbols)| known_symbols == symbols);
+        if !is_known && (index >= first_count || Submission::decode(symbols).is_ok()) {
+            results.push(result);
+        }
+    }
+    results
+}
+
 impl Content {
     /// The results in a file. A file without any gets a placeholder, so that the lecturer notices it.
     fn find_results(&self, file_name: &str) -> Vec<ReceivedResult> {
@@ -51,6 +68,9 @@ impl Content {
         let results_in = |text| scan(text).into_iter().map(|(line, symbols)| (file_name.to_owned(), line, symbols));
         let mut results: Vec<_> = match self {
             Self::Text(text) => results_in(text).collect(),
+            Self::Utf16(text, as_utf8) => {
+                with_further_results(results_in(text).collect(), results_in(as_utf8).collect())
+            }
             Self::Mail(results) | Self::Retried(results) => results
                 .iter()
                 .map(|(origin, line, text)| (format!("{file_name}\n{origin}"), *line, text.clone()))

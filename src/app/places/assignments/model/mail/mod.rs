@@ -16,6 +16,7 @@ use encoding_rs::UTF_8;
 use mail_parser::decoders::html::html_to_text;
 use mail_parser::mailbox::mbox::MessageIterator;
 use mail_parser::{MessageParser, MessagePart, MessageRef, PartKind};
+use std::collections::BTreeSet;
 
 /// How deeply mails may be attached to each other.
 const DEPTH_MAX: usize = 10;
@@ -129,11 +130,6 @@ fn results_in_mail(source: &[u8], depth: usize) -> Vec<MailResult> {
         MessageParser::new().parse(source).map_or_default(|message| results_in_message(message.root(), depth));
     // Text that was pasted around a mail belongs to none of its parts.
     results.append(&mut results_in_bytes(split::epilogue(source)));
-    let mut stray_results = results_in_bytes(source);
-    stray_results.retain(|(_, symbols)| {
-        is_intact(symbols) && !results.iter().any(|(_, listed_symbols)| listed_symbols == symbols)
-    });
-    results.append(&mut stray_results);
     with_origin("", results)
 }
 
@@ -153,7 +149,7 @@ fn results_in_pasted_sources(bytes: &[u8], depth: usize) -> Vec<ReceivedResult> 
 
 fn results_in_mailbox(bytes: &[u8], depth: usize) -> Vec<ReceivedResult> {
     let (mut results, mut lines_before) = (Vec::new(), 0);
-    for message in MessageIterator::new(bytes).map_while(Result::ok) {
+    for message in MessageIterator::new(split::escaped_mailbox(bytes).as_slice()).map_while(Result::ok) {
         // The separator is not part of the message.
         lines_before += 1;
         // A mail program may show a source with its separator, so further sources may have been pasted after it.
@@ -169,15 +165,18 @@ fn results_in_mailbox(bytes: &[u8], depth: usize) -> Vec<ReceivedResult> {
 
 fn results_in_source(bytes: &[u8], depth: usize) -> Vec<ReceivedResult> {
     let bytes = split::normalized(bytes);
-    if bytes.starts_with(b"From ") {
-        results_in_mailbox(&bytes, depth)
-    } else {
-        results_in_pasted_sources(&bytes, depth)
-    }
+    if split::is_mailbox(&bytes) { results_in_mailbox(&bytes, depth) } else { results_in_pasted_sources(&bytes, depth) }
 }
 
 /// Each result, and each mail or attachment without one: its origin, the first line of its mail, and its symbols.
 #[must_use]
 pub fn read(bytes: &[u8]) -> Vec<ReceivedResult> {
-    results_in_source(bytes, 0)
+    let mut results = results_in_source(bytes, 0);
+    // A result may stand where the parser does not look, such as in a header. The source of an encoded part can make an
+    // intact result look damaged, so only intact ones are added.
+    let mut listed: BTreeSet<_> = results.iter().map(|(_, _, symbols)| symbols.clone()).collect();
+    let found = scan(&String::from_utf8_lossy(bytes)).into_iter().chain(scan(&UTF_8.decode(bytes).0));
+    let strays = found.filter(|(_, symbols)| is_intact(symbols) && listed.insert(symbols.clone()));
+    results.extend(strays.map(|(line_number, symbols)| (String::new(), line_number, symbols)));
+    results
 }

@@ -3,6 +3,7 @@
 
 use encoding_rs::Encoding;
 use mail_parser::MessageParser;
+use mail_parser::mailbox::mbox::MessageIterator;
 
 /// The source of a mail has one of these headers. The summary above a quoted or forwarded text has none.
 const SOURCE_HEADERS: [&str; 5] =
@@ -56,6 +57,27 @@ pub fn normalized(bytes: &[u8]) -> Vec<u8> {
         let line = line.strip_prefix(margin).or_else(|| line.strip_prefix(margin.trim_ascii_end())).unwrap_or(line);
         text.extend_from_slice(line.trim_ascii_end());
         text.push(b'\n');
+    }
+    text
+}
+
+/// Whether a line starts a mail in a mailbox. Unlike a sentence that starts with "From", it ends with a date.
+fn is_separator(line: &[u8]) -> bool {
+    line.starts_with(b"From ") && MessageIterator::new(line).flatten().any(|message| message.internal_date() != 0)
+}
+
+pub fn is_mailbox(bytes: &[u8]) -> bool {
+    lines(bytes).next().is_some_and(is_separator)
+}
+
+/// Escapes the lines that only look like separators. The writer of a real mailbox does so, but pasted mail has them.
+pub fn escaped_mailbox(bytes: &[u8]) -> Vec<u8> {
+    let mut text = Vec::with_capacity(bytes.len());
+    for line in lines(bytes) {
+        if line.starts_with(b"From ") && !is_separator(line) {
+            text.push(b'>');
+        }
+        text.extend_from_slice(line);
     }
     text
 }

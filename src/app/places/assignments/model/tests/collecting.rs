@@ -243,3 +243,17 @@ fn a_scan_stops_after_one_result_too_many() {
     let all = scan(&solved(small(), "a").encode().repeat(ENTRIES_MAX));
     assert_eq!(all.iter().filter(|(_, symbols)| Submission::decode(symbols).is_ok()).count(), ENTRIES_MAX);
 }
+
+#[test]
+fn files_that_were_joined_after_one_in_utf_16_lose_no_result() {
+    let code = |id| solved(small(), id).encode();
+    let first = format!("\u{feff}张 {}<wbr>{}\n", &code("ann")[..40], &code("ann")[40..]);
+    let others = format!("{}\n{}\n", code("bob"), &code("cy")[..40]);
+    let bytes: Vec<u8> = first.encode_utf16().flat_map(u16::to_le_bytes).chain(others.bytes()).collect();
+    let content = Content::Utf16(encoding_rs::UTF_8.decode(&bytes).0.into(), String::from_utf8_lossy_owned(bytes));
+    let mut collection = Collection::open(small(), &Storage::default());
+    collection.add(&[("all.txt".into(), content)], &mut Storage::default()).unwrap();
+    assert_eq!(ids(&collection), ["ann", "bob", "cy"]);
+    let statuses: Vec<_> = collection.entries.iter().map(|entry| entry.status).collect();
+    assert_eq!(statuses, [Status::Counted, Status::Counted, Status::Damaged]);
+}

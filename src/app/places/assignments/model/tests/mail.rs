@@ -26,7 +26,7 @@ fn multipart(kind: &str, parts: &[String]) -> String {
 }
 
 fn in_mailbox(mail: &str) -> String {
-    format!("From - Mon Jan  5 10:00:00 2026\n{}\n", mail.replace("\nFrom ", "\n>From "))
+    format!("From - Mon Jan  5 10:00:00 2026\n{mail}\n")
 }
 
 fn utf16(text: &str) -> Vec<u8> {
@@ -165,9 +165,29 @@ fn an_attachment_with_a_byte_order_mark_is_decoded_before_its_markup_is_skipped(
 }
 
 #[test]
-fn a_result_after_an_unescaped_separator_in_a_mailbox_is_still_found() {
-    let mailbox = format!("From - Mon Jan  5 10:00:00 2026\n{}", mail("a", &format!("\nFrom me,\n{}", result("ann"))));
-    assert_eq!(ids(mailbox), [NO_RESULT, "ann"]);
+fn a_line_that_starts_with_from_separates_nothing() {
+    for body in [format!("\nFrom me,\n{}", result("ann")), format!("\nFrom my laptop: {}", result("ann"))] {
+        assert_eq!(ids(in_mailbox(&mail("a", &body))), ["ann"], "{body}");
+    }
+    assert_eq!(ids(format!("From Ann: {}\nZhang: {}\n", result("ann"), result("zhang"))), ["ann", "zhang"]);
+}
+
+#[test]
+fn a_result_is_found_on_any_line_of_a_mailbox() {
+    let mailbox =
+        in_mailbox(&mail("a", &multipart("mixed", &["\nHello".into(), encoded("image/png", "PNG")]))).repeat(2);
+    for (offset, _) in mailbox.match_indices('\n') {
+        for prefix in [" ", "\n", "\nFrom ", "\nX-Result: "] {
+            let source = [&mailbox[..offset], prefix, &result("ann"), &mailbox[offset..]].concat();
+            assert!(ids(&source).contains(&"ann".to_owned()), "{source}");
+        }
+    }
+}
+
+#[test]
+fn mail_that_follows_a_file_in_utf_16_loses_no_result() {
+    let first = utf16(&format!("\u{feff}{}", mail("a", &format!("\n{}", result("ann")))));
+    assert_eq!(ids([first, result("bob").into_bytes()].concat()), ["ann", "bob"]);
 }
 
 #[test]

@@ -77,11 +77,17 @@ async function isOurs(name) {
   return folders.length === 1 && folders[0].url === scope;
 }
 
-/** Deletes the other versions of this copy, unless another tab may still run one or a newer one is being installed. */
-async function forgetOthers() {
+/**
+ * Deletes the other versions of this copy, unless another tab may still run one or a newer one is being installed.
+ * Activation would be too early, because the user can still cancel the reload that follows it.
+ * @param {string} tabId The tab that is loading this version.
+ */
+async function forgetOthers(tabId) {
+  // This waits until that tab has left its previous page.
+  if (!await clients.get(tabId)) return;
   const tabs = (await clients.matchAll({ includeUncontrolled: true })).filter(({ url }) => url.startsWith(scope));
   const names = await caches.keys();
-  if (tabs.length > 1 || registration.installing || registration.waiting) return;
+  if (tabs.some(({ id }) => id !== tabId) || registration.installing || registration.waiting) return;
   for (const name of names) {
     if (name !== ours + version && await isOurs(name)) await caches.delete(name);
   }
@@ -107,12 +113,12 @@ async function fetchMissing(request) {
 }
 
 addEventListener("install", (event) => event.waitUntil(keep()));
-addEventListener("activate", (event) => event.waitUntil(forgetOthers()));
 addEventListener("fetch", (event) => {
   if (event.request.method !== "GET") return;
   event.respondWith(answer(event.request));
-  // This fails without a network, and is retried on the next visit.
-  if (event.request.mode === "navigate") event.waitUntil(keep("lessons").catch(() => {}));
+  if (event.request.mode !== "navigate") return;
+  // `keep` learns from the other versions which groups are in use. It fails without a network, and is retried on the next visit.
+  event.waitUntil(keep("lessons").then(() => forgetOthers(event.resultingClientId)).catch(() => {}));
 });
 // The page reports its language or another group that it uses, or asks for the newer version.
 addEventListener("message", (event) => {

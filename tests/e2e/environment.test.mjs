@@ -171,6 +171,20 @@ test("an update reloads only the tab that asks, and is offered to the first tab 
   }
 });
 
+test("a tab that cancels the reload of an update keeps its offline files", async (t) => {
+  const { page, publish } = await visitCopies(t);
+  await page.reload();
+  await ready(page);
+  const ownCaches = await page.evaluate(() => caches.keys());
+  await page.evaluate(() => addEventListener("beforeunload", (event) => event.preventDefault()));
+  publish("a");
+  await page.evaluate(async () => { await (await navigator.serviceWorker.ready).update(); });
+  const question = page.waitForEvent("dialog");
+  await button(page, "Reload").click({ noWaitAfter: true });
+  await (await question).dismiss();
+  assert.ok((await page.evaluate(() => caches.keys())).includes(ownCaches[0]));
+});
+
 test("an offline copy that used files without a hash is replaced, although the host has deleted them", async (t) => {
   // The stand-in caches and answers as the service worker of version 1.3 did.
   const folder = mkdtempSync(join(tmpdir(), "raftwerk-unhashed-"));

@@ -116,7 +116,10 @@ test("D53 after the first visit the page works without a network, lessons and hu
   await page.reload();
   await Promise.all([page.waitForEvent("load"), button(page, "Reload").click()]);
   await ready(page);
-  assert.equal((await page.evaluate(() => caches.keys())).length, 1);
+  for (let attempt = 0; (await page.evaluate(() => caches.keys())).length > 1; attempt += 1) {
+    assert.ok(attempt < 100, "the old version is deleted");
+    await setTimeout(100);
+  }
   await it.done();
   await own.close();
   rmSync(site, { recursive: true });

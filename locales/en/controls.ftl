@@ -164,10 +164,10 @@ panel-why-is-there-no-leader = Why is there no leader?
 share-title = Title
 share-note-or-question = Note or question
 share-omits-comparison = The other run is too long for a link, so this link leaves out the comparison.
-share-omits-branches = This link leaves out { $count ->
+share-omits-branches = The link and the HTML file leave out { $count ->
         [one] your other branch
        *[other] your { $count } other branches
-    }.
+    }. To keep everything, use Download below.
 share-embed-omits-comparison = An embed shows only this run, without the comparison.
 share-walkthrough-omits-comparison = Each step of a walkthrough shows one run, without the comparison.
 share-hide-answer = Hide the answer at first
@@ -191,7 +191,9 @@ share-embed = Embed
 share-for-web-pages = for web pages
 share-download = Download
 share-file = file
+share-all-branches = All { $count } branches
 share-scenario = Scenario
+share-scenario-omits-branches = A scenario has only the branch on screen.
 share-events-as-text = Events as text
 share-events-as-json-lines = Events as JSON lines
 share-events-as-a-sequence-diagram = Events as a sequence diagram

@@ -35,6 +35,11 @@ pub enum Notice {
     Cannot(ActError),
     /// An action in the past created a new branch. The previous continuation is kept as the branch with this number.
     OtherFuture(u32),
+    /// The branch on screen has no edit before this moment. The user may be looking for the previous run, if there is one.
+    NothingToUndo {
+        has_previous_run: bool,
+    },
+    NothingToRedo,
     /// The action is scheduled for this time, in global microseconds.
     Planned(u64),
     /// The run was to continue until a condition holds, but it did not hold within the time limit. The text says why.

@@ -444,8 +444,9 @@ test("D51 files: saved, chosen, dropped and pasted; a bad one says what is wrong
     await give();
     await until(page, "the file's run", async () => await moment(page) === seen);
   }
-  // What was there before comes back with undo.
+  // Undo stays in this run, and offers the way back.
   await page.keyboard.press("Control+z");
+  await button(page, "Back to the previous run").click();
   await until(page, "the run before", async () => await moment(page) !== seen);
   await it.done();
 });

@@ -115,29 +115,29 @@ fn actions_and_branch_removals_can_be_undone_and_redone() {
         assert!(session.step());
     }
     let moment = (session.digests(), session.branches());
-    assert!(!session.undo() && !session.redo());
+    assert!(!session.undo().unwrap() && !session.redo().unwrap());
     session.seek(10);
     let before = (session.digests(), session.branches());
     session.act(crash(0)).expect("it runs");
     let after = (session.digests(), session.branches());
     session.step();
     assert_eq!(session.to_undo(), Some(&Edit::Act(crash(0))));
-    assert!(session.undo());
+    assert!(session.undo().unwrap());
     assert_eq!((session.digests(), session.branches()), before);
     session.seek(40);
     assert_eq!((session.digests(), session.branches()), moment, "the old future is known again");
-    assert!(session.redo());
+    assert!(session.redo().unwrap());
     session.seek(11);
     assert_eq!(session.digests(), after.0);
     assert_eq!(session.branches().len(), after.1.len());
     // A removed branch comes back too.
     session.remove(0);
     assert_eq!(session.branches().len(), 1);
-    assert!(session.undo());
+    assert!(session.undo().unwrap());
     assert_eq!(session.branches().len(), 2);
     // Something new ends what could be done again.
     session.act(crash(1)).expect("it runs");
-    assert!(!session.redo());
+    assert!(!session.redo().unwrap());
 }
 
 #[test]

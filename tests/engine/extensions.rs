@@ -29,9 +29,9 @@ fn an_action_is_a_step_that_can_be_undone_and_starts_a_branch() {
         assert_eq!(intervals(&session), [5_000, 9_000, 5_000]);
         assert_eq!(session.marks().last().map(|mark| (mark.step, mark.kind)), Some((position + 1, MarkKind::Fault)));
 
-        assert!(session.undo());
+        assert!(session.undo().unwrap());
         assert_eq!((intervals(&session), session.branches().len()), (vec![5_000; 3], 1));
-        assert!(session.redo());
+        assert!(session.redo().unwrap());
         session.step_back();
         assert_eq!(intervals(&session), [5_000; 3]);
         session.step();
@@ -65,7 +65,7 @@ fn the_list_of_actions_follows_the_history() {
     session.act(set_interval(1, 9_000)).unwrap();
     session.act(Command::Pause { replica: ReplicaId(2) }).unwrap();
     assert_eq!(session.actions().len(), count + 2);
-    assert!(session.undo());
+    assert!(session.undo().unwrap());
     assert_eq!(session.actions()[count..].iter().map(|it| it.command).collect::<Vec<_>>(), [set_interval(1, 9_000)]);
 }
 

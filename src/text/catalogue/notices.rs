@@ -86,6 +86,8 @@ impl Phrases {
             Notice::Planned(at_us) => label!(for self, "notice-scheduled", time = self.time(*at_us)),
             // The user asked to run until a condition holds. It has not held within this time, or it never can.
             Notice::NotYet(reason) | Notice::Never(reason) => reason.clone(),
+            Notice::NothingToUndo { .. } => self.label("notice-nothing-to-undo").into(),
+            Notice::NothingToRedo => self.label("notice-nothing-to-redo").into(),
             Notice::NothingLeft => self.label("notice-nothing-left").into(),
             Notice::Full => self.label("notice-full").into(),
             Notice::Filming => self.label("notice-recording").into(),
@@ -101,6 +103,7 @@ impl Phrases {
             Notice::NotKept => self.label("notice-download"),
             Notice::Failed(Failure::EarlierState(_)) => self.label("saved-open-latest"),
             Notice::Replaced => self.label("notice-go-back-to-it"),
+            Notice::NothingToUndo { has_previous_run: true } => self.label("notice-previous-run"),
             Notice::NoLesson => self.label("notice-all-lessons"),
             Notice::LeftLesson => self.label("lessons-back-to-the-lesson"),
             Notice::LessonOver => self.label("notice-another-lesson"),

@@ -39,8 +39,8 @@ fn use_randomly(session: &mut Session, random: &mut Random) -> bool {
         0..=3 => return session.act(command).is_ok(),
         4..=8 => return session.schedule(Plan { at_us, command }).is_ok(),
         9 => return session.act_all(&[command, random.command(session.sim())]).is_ok(),
-        10 => return session.undo(),
-        11 => return session.redo(),
+        10 => return session.undo().unwrap(),
+        11 => return session.redo().unwrap(),
         12 => return session.switch(random.below(4)),
         13 if !session.scheduled().is_empty() => session.unschedule(random.pick(session.scheduled())),
         14 => session.step_back(),
@@ -57,7 +57,7 @@ fn use_randomly(session: &mut Session, random: &mut Random) -> bool {
 
 #[test]
 fn any_run_survives_sharing_and_a_rejected_action_changes_nothing() {
-    let state = |it: &Session| (it.run(), it.branches(), it.to_undo().cloned(), it.to_redo().cloned());
+    let state = |it: &Session| (it.run(), it.branches(), it.to_undo().cloned(), it.can_redo());
     let (mut refused, mut skipped, mut branches) = (0, 0, 0);
     for seed in seeds(80) {
         let mut random = Random::new(seed);

@@ -1,16 +1,12 @@
-//! The types with which a [`Session`](super::Session) keeps its branches and its undo history.
+//! The types with which a [`Session`](super::Session) keeps its branches.
 //!
 //! A *branch* is one version of a run. If the user goes back in time and crashes a node, a new branch begins at that
-//! [`Fork`], and the old one is kept. Each such change is an [`Edit`], which can be undone. The operations are in
-//! `branches.rs`.
+//! [`Fork`], and the old one is kept. The operations are in `branches.rs`.
 use crate::scenario::InputError;
 use crate::sim::{Command, CommandError, History};
-use std::rc::Rc;
 
 /// The maximum number of branches in a session.
 pub const BRANCHES_MAX: usize = 50;
-/// How many edits can be undone.
-pub(super) const UNDO_MAX: usize = 50;
 /// The maximum length of a branch name, in bytes.
 pub(super) const NAME_BYTES_MAX: usize = 80;
 
@@ -57,28 +53,14 @@ pub(super) struct Branch {
     pub(super) playhead_us: u64,
 }
 
-/// An edit of a session that can be undone.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Edit {
-    /// A command was applied.
-    Act(Command),
-    /// A command was scheduled, or a scheduled command was cancelled.
-    Plan(Command),
-    /// A branch was named.
-    Name(u32),
-    /// A branch was removed.
-    Remove(u32),
-    /// Any other edit, such as [running until a condition holds](super::Session::search), or adding a node.
-    Other,
-}
-
-/// An undo or redo entry: an edit and the state to restore.
-#[derive(Clone, Debug)]
-pub(super) struct UndoState {
-    pub(super) edit: Edit,
-    /// The branch that was current.
-    pub(super) branch: Rc<Branch>,
-    pub(super) other_branches: Vec<Rc<Branch>>,
+impl Branch {
+    /// This branch at the moment of `other`, if its recorded history passes through that.
+    pub(super) fn at_moment_of(&self, other: &Self) -> Option<Self> {
+        let (mut history, target) = (self.history.clone(), other.history.now());
+        let is_recorded = target.steps() <= history.end() && history.seek(target.steps(), target.tasks_into()).is_ok();
+        let is_same = is_recorded && history.now().digests() == target.digests();
+        is_same.then(|| Self { header: self.header.clone(), history, playhead_us: other.playhead_us })
+    }
 }
 
 /// A summary of a branch, for display.

@@ -1,8 +1,8 @@
-//! Editing the past, undo and redo, and switching between branches.
+//! Editing the past, and switching between branches.
 //!
 //! An action before the end of the recorded history starts a new [branch](super::branch), or version of the run.
-//! The old branch is unchanged, and the new one records where and why it forked. Each edit saves the previous state of
-//! the session, so that it can be undone. [`Edit::Other`] stands for any edit without a variant of its own.
+//! The old branch is unchanged, and the new one records where and why it forked. Each edit records how to
+//! [undo](super::undo) it.
 //!
 //! The *position* counts the steps taken, and the *playhead* is the simulated time on display.
 //!
@@ -11,9 +11,8 @@
 //! Branch ids are never reused. The current branch is never in `other_branches`, which is sorted by id.
 
 use super::Session;
-use super::branch::{
-    ActError, BRANCHES_MAX, Branch, BranchHeader, BranchView, Edit, Fork, NAME_BYTES_MAX, UNDO_MAX, UndoState,
-};
+use super::branch::{ActError, BRANCHES_MAX, Branch, BranchHeader, BranchView, Fork, NAME_BYTES_MAX};
+use super::undo::{Edit, Reversal};
 use crate::scenario::{AT_US_MAX, COMMANDS_MAX, Code, InputError, POSITION_MAX, validate_command};
 use crate::sim::{Command, History, Placed, Plan};
 use std::rc::Rc;
@@ -46,7 +45,7 @@ impl Session {
         self.redo_stack.clear();
     }
 
-    fn current_branch_state(&self) -> Rc<Branch> {
+    pub(super) fn current_branch_state(&self) -> Rc<Branch> {
         Rc::new(Branch {
             header: self.branch_header.clone(),
             history: self.history.clone(),
@@ -54,22 +53,41 @@ impl Session {
         })
     }
 
-    /// Pushes the state before an edit onto the undo stack, and clears the redo stack.
-    fn push_undo(&mut self, edit: Edit, branch: Rc<Branch>) {
-        self.redo_stack.clear();
-        if self.undo_stack.len() == UNDO_MAX {
-            self.undo_stack.remove(0);
-        }
-        self.undo_stack.push(UndoState { edit, branch, other_branches: self.other_branches.clone() });
+    pub(super) fn insert_branch(&mut self, branch: Rc<Branch>) {
+        let index = self.other_branches.partition_point(|other| other.header.id < branch.header.id);
+        self.other_branches.insert(index, branch);
     }
 
-    /// Stores the current branch as it was before `action`, and continues under a new id.
-    fn start_branch(&mut self, branch: Rc<Branch>, step: u64, at_us: u64, action: Option<Command>) {
-        let parent_id = self.branch_header.id;
-        self.other_branches.insert(self.other_branches.partition_point(|branch| branch.header.id < parent_id), branch);
-        let fork = action.map(|command| Fork { from: parent_id, step, at_us, command });
+    pub(super) fn take_branch(&mut self, id: u32) -> Option<Rc<Branch>> {
+        let index = self.other_branches.iter().position(|branch| branch.header.id == id)?;
+        Some(self.other_branches.remove(index))
+    }
+
+    pub(super) fn header_of(&self, id: u32) -> Option<&BranchHeader> {
+        let mut headers = self.other_branches.iter().map(|branch| &branch.header).chain([&self.branch_header]);
+        headers.find(|header| header.id == id)
+    }
+
+    /// Records an edit of the current branch, which was in the state `before`.
+    fn record_edit(&mut self, edit: Edit, before: Rc<Branch>) {
+        self.push_undo(edit, before.history.now().steps(), Reversal::Restore(before));
+    }
+
+    /// Records an edit that starts a branch with `command`. The state `before` is kept as the parent.
+    fn record_fork(&mut self, edit: Edit, before: Rc<Branch>, command: Option<Command>) {
+        let (step, at_us) = (before.history.now().steps(), before.playhead_us);
+        let fork = command.map(|command| Fork { from: self.branch(), step, at_us, command });
+        self.insert_branch(Rc::clone(&before));
         self.branch_header = BranchHeader { id: self.next_branch_id, name: String::new(), fork };
         self.next_branch_id += 1;
+        self.push_undo(edit, step, Reversal::Unfork(before));
+    }
+
+    /// Changes what the edit that has just been recorded is called.
+    pub(super) fn describe_last_edit(&mut self, edit: Edit) {
+        if let Some(entry) = self.undo_stack.last_mut() {
+            entry.edit = Some(edit);
+        }
     }
 
     /// Performs a command at the playhead. If there is recorded history after this moment, it is preserved, and the
@@ -83,12 +101,12 @@ impl Session {
         if starts_branch && self.other_branches.len() + 1 >= BRANCHES_MAX {
             return Err(ActError::TooManyBranches);
         }
-        let (step, at_us) = (self.position(), self.playhead_us);
-        let branch = self.current_branch_state();
+        let before = self.current_branch_state();
         self.act_in_place(command)?;
-        self.push_undo(Edit::Act(command), Rc::clone(&branch));
         if starts_branch {
-            self.start_branch(branch, step, at_us, Some(command));
+            self.record_fork(Edit::Act(command), before, Some(command));
+        } else {
+            self.record_edit(Edit::Act(command), before);
         }
         Ok(())
     }
@@ -154,8 +172,7 @@ impl Session {
             .iter()
             .find(|placed_action| placed_action.step >= step)
             .map(|placed_action| placed_action.command);
-        self.push_undo(Edit::Other, Rc::clone(&branch));
-        self.start_branch(branch, step, at_us, first_action);
+        self.record_fork(Edit::Other, branch, first_action);
         self.branch_header.name = name;
         self.history = continuation.history;
         self.forget_steps_after(step);
@@ -208,18 +225,6 @@ impl Session {
         }
     }
 
-    /// Adds an undo entry that returns to this moment.
-    pub fn mark_place(&mut self) {
-        self.push_undo(Edit::Other, self.current_branch_state());
-    }
-
-    /// Returns to the [marked place](Self::mark_place), if that is the last edit, and forgets the steps since then.
-    pub fn return_to_marked_place(&mut self) {
-        if let Some(undo_state) = self.undo_stack.pop_if(|undo_state| matches!(undo_state.edit, Edit::Other)) {
-            self.restore(undo_state);
-        }
-    }
-
     /// Performs several actions at the playhead. They are undone as one.
     ///
     /// # Errors
@@ -230,8 +235,8 @@ impl Session {
             session.act(first_action)?;
             later_actions.iter().try_for_each(|&command| session.act_in_place(command))?;
             // The first action has created the undo entry, but the last one describes it.
-            if let (Some(undo_state), Some(&last_action)) = (session.undo_stack.last_mut(), later_actions.last()) {
-                undo_state.edit = Edit::Act(last_action);
+            if let Some(&last_action) = later_actions.last() {
+                session.describe_last_edit(Edit::Act(last_action));
             }
             Ok(())
         })
@@ -244,6 +249,37 @@ impl Session {
     /// [`ActError`] if the action is invalid, its time has passed, or there are too many branches. The session is then
     /// unchanged.
     pub fn schedule(&mut self, plan: Plan) -> Result<(), ActError> {
+        let starts_branch = self.history.end() > self.position();
+        if starts_branch && self.other_branches.len() + 1 >= BRANCHES_MAX {
+            return Err(ActError::TooManyBranches);
+        }
+        let before = self.current_branch_state();
+        self.schedule_without_undo(plan)?;
+        if starts_branch {
+            self.record_fork(Edit::Plan(plan.command), before, Some(plan.command));
+        } else {
+            self.record_edit(Edit::Plan(plan.command), before);
+        }
+        Ok(())
+    }
+
+    /// Schedules several actions for one time. They are undone as one.
+    ///
+    /// # Errors
+    /// As for [`schedule`](Self::schedule).
+    pub fn schedule_all(&mut self, at_us: u64, commands: &[Command]) -> Result<(), ActError> {
+        let Some((&first_command, later_commands)) = commands.split_first() else { return Ok(()) };
+        self.transaction(|session| {
+            session.schedule(Plan { at_us, command: first_command })?;
+            for &command in later_commands {
+                session.schedule_without_undo(Plan { at_us, command })?;
+                session.describe_last_edit(Edit::Plan(command));
+            }
+            Ok(())
+        })
+    }
+
+    fn schedule_without_undo(&mut self, plan: Plan) -> Result<(), ActError> {
         validate_command("plan", &plan.command, self.sim().capacity())?;
         self.check_capacity("plan")?;
         if plan.at_us > AT_US_MAX {
@@ -255,75 +291,24 @@ impl Session {
         if is_past || self.is_open() {
             return Err(InputError::new(Code::Contradiction, "at", "that time is in the past").into());
         }
-        let starts_branch = self.history.end() > self.position();
-        if starts_branch && self.other_branches.len() + 1 >= BRANCHES_MAX {
-            return Err(ActError::TooManyBranches);
-        }
-        let branch = self.current_branch_state();
         self.history.schedule(plan);
-        self.push_undo(Edit::Plan(plan.command), Rc::clone(&branch));
-        if starts_branch {
-            let (step, at_us) = (self.position(), self.playhead_us);
-            self.start_branch(branch, step, at_us, Some(plan.command));
-        }
         self.forget_steps_after(self.begun());
         Ok(())
     }
 
     /// Cancels a scheduled action.
     pub fn unschedule(&mut self, plan: Plan) {
-        self.push_undo(Edit::Plan(plan.command), self.current_branch_state());
+        self.record_edit(Edit::Plan(plan.command), self.current_branch_state());
         self.history.unschedule(plan);
     }
 
-    /// The edit that can be undone next.
-    #[must_use]
-    pub fn to_undo(&self) -> Option<&Edit> {
-        self.undo_stack.last().map(|undo_state| &undo_state.edit)
-    }
-
-    /// Whether the last edit is a command that lies ahead, because the user has rewound the run.
-    #[must_use]
-    pub fn is_last_edit_ahead(&self) -> bool {
-        matches!(self.to_undo(), Some(Edit::Act(_))) && self.undo_position() >= Some(self.position())
-    }
-
-    /// The latest command before this moment that can be undone, and the position at which it was given.
-    #[must_use]
-    pub fn last_past_act(&self) -> Option<(&Edit, u64)> {
-        self.undo_stack.iter().rev().find_map(|undo_state| {
-            let position = undo_state.branch.history.now().steps();
-            let is_in_past = self.past_actions().binary_search_by_key(&position, |action| action.step).is_ok();
-            (is_in_past && matches!(undo_state.edit, Edit::Act(_))).then_some((&undo_state.edit, position))
-        })
-    }
-
-    /// The position at which the edit that can be undone next was made.
-    #[must_use]
-    pub fn undo_position(&self) -> Option<u64> {
-        self.undo_stack.last().map(|undo_state| undo_state.branch.history.now().steps())
-    }
-
-    /// The edit that can be redone next.
-    #[must_use]
-    pub fn to_redo(&self) -> Option<&Edit> {
-        self.redo_stack.last().map(|undo_state| &undo_state.edit)
-    }
-
-    /// Restores a saved state, and returns the state that it replaces.
-    fn restore(&mut self, undo_state: UndoState) -> UndoState {
-        let UndoState { edit, branch, other_branches } = undo_state;
-        let replaced_state = UndoState {
-            edit,
-            branch: self.current_branch_state(),
-            other_branches: std::mem::replace(&mut self.other_branches, other_branches),
-        };
-        self.load_branch(&branch);
-        replaced_state
-    }
-
-    fn load_branch(&mut self, branch: &Branch) {
+    pub(super) fn load_branch(&mut self, branch: &Branch) {
         self.branch_header = branch.header.clone();
+        self.load_history(branch);
+    }
+
+    /// Gives the current branch the history and the moment of `branch`.
+    pub(super) fn load_history(&mut self, branch: &Branch) {
         self.history = branch.history.clone();
         self.milestone_cache.truncate_after(0);
         self.replay_open_step();
@@ -331,22 +316,6 @@ impl Session {
         // Rebuild the traces of the recent steps, which a stored branch does not keep.
         self.look_back();
         self.set_playhead(branch.playhead_us);
-    }
-
-    /// Undoes the last edit; false if there is none.
-    pub fn undo(&mut self) -> bool {
-        let Some(undo_state) = self.undo_stack.pop() else { return false };
-        let replaced_state = self.restore(undo_state);
-        self.redo_stack.push(replaced_state);
-        true
-    }
-
-    /// Redoes the edit that was undone last; false if there is none.
-    pub fn redo(&mut self) -> bool {
-        let Some(undo_state) = self.redo_stack.pop() else { return false };
-        let replaced_state = self.restore(undo_state);
-        self.undo_stack.push(replaced_state);
-        true
     }
 
     /// All branches in order of id, including the current one.
@@ -371,8 +340,7 @@ impl Session {
     /// no such branch.
     #[must_use]
     pub fn fork_of(&self, id: u32) -> Option<Fork> {
-        let mut headers = self.other_branches.iter().map(|branch| &branch.header).chain([&self.branch_header]);
-        headers.find(|header| header.id == id)?.fork
+        self.header_of(id)?.fork
     }
 
     /// The id of each other branch, and the time at which its recorded history ends.
@@ -388,14 +356,8 @@ impl Session {
 
     /// Switches to another branch, at the moment where it was left. Returns false if no other branch has this id.
     pub fn switch(&mut self, id: u32) -> bool {
-        let Some(index) = self.other_branches.iter().position(|branch| branch.header.id == id) else {
-            return false;
-        };
-        let branch = self.other_branches.remove(index);
-        let previous_branch = self.current_branch_state();
-        let previous_index =
-            self.other_branches.partition_point(|branch| branch.header.id <= previous_branch.header.id);
-        self.other_branches.insert(previous_index, previous_branch);
+        let Some(branch) = self.take_branch(id) else { return false };
+        self.insert_branch(self.current_branch_state());
         self.load_branch(&branch);
         true
     }
@@ -412,30 +374,32 @@ impl Session {
 
     /// Renames a branch. A name that is too long is truncated.
     pub fn name(&mut self, id: u32, name: &str) {
-        if self.branches().iter().any(|branch| branch.id == id) {
-            self.push_undo(Edit::Name(id), self.current_branch_state());
+        if let Some(old_name) = self.header_of(id).map(|header| header.name.clone()) {
+            self.push_undo(Edit::Name(id), self.position(), Reversal::Rename(id, old_name));
             self.name_without_undo(id, name);
         }
     }
 
     /// Like [`name`](Self::name), but it does not count as an edit.
     pub fn name_without_undo(&mut self, id: u32, name: &str) {
-        let mut name = name.trim().to_owned();
-        while name.len() > NAME_BYTES_MAX {
-            name.pop();
-        }
-        if id == self.branch_header.id {
-            self.branch_header.name = name;
-        } else if let Some(branch) = self.other_branches.iter_mut().find(|branch| branch.header.id == id) {
-            Rc::make_mut(branch).header.name = name;
-        }
+        let name = name.trim();
+        self.replace_name(id, name[..name.floor_char_boundary(NAME_BYTES_MAX)].to_owned());
+    }
+
+    /// Returns the previous name.
+    pub(super) fn replace_name(&mut self, id: u32, name: String) -> String {
+        let header = match self.other_branches.iter_mut().find(|branch| branch.header.id == id) {
+            Some(branch) => &mut Rc::make_mut(branch).header,
+            None if id == self.branch_header.id => &mut self.branch_header,
+            None => return String::new(),
+        };
+        std::mem::replace(&mut header.name, name)
     }
 
     /// Removes a branch, unless it is the current one.
     pub fn remove(&mut self, id: u32) {
-        if self.other_branches.iter().any(|branch| branch.header.id == id) {
-            self.push_undo(Edit::Remove(id), self.current_branch_state());
-            self.other_branches.retain(|branch| branch.header.id != id);
+        if let Some(branch) = self.take_branch(id) {
+            self.push_undo(Edit::Remove(id, branch.header.name.clone()), self.position(), Reversal::Insert(branch));
         }
     }
 

@@ -12,7 +12,8 @@
 //! | --- | --- |
 //! | `opening` | Replaying a stored run incrementally |
 //! | `before_1_0` | Migrating a run of the preview release |
-//! | `branches` | Editing the past, undo and redo, and switching branches |
+//! | `branches` | Editing the past, and switching branches |
+//! | `undo` | Undo and redo |
 //! | `saved` | Branches as runs, for storage |
 //! | `note` | The note or question that the user adds to a shared run |
 //! | `driver` | Steering a run from code |
@@ -43,9 +44,10 @@ mod recent;
 mod reserve;
 mod saved;
 mod twins;
+mod undo;
 mod until;
 
-pub use branch::{ActError, BRANCHES_MAX, BranchView, Edit, Fork};
+pub use branch::{ActError, BRANCHES_MAX, BranchView, Fork};
 pub use condition::Condition;
 pub use demonstration::Demonstration;
 pub(crate) use driver::{Budget, Driver};
@@ -55,6 +57,7 @@ pub use note::{AuthorNote, NOTE_CHARS_MAX};
 pub use opening::{Difference, Opening};
 pub use saved::SavedBranch;
 pub(crate) use twins::{Twin, TwinKey};
+pub use undo::Edit;
 pub use until::{Jump, Search};
 
 use crate::executor::NEVER;
@@ -64,10 +67,11 @@ use crate::sim::{
     Command, CommandError, Digests, History, Mark, Placed, Plan, SendOutcome, Sim, SimSettings, TraceEvent,
     TraceEventKind,
 };
-use branch::{Branch, UndoState};
+use branch::Branch;
 use recent::RecentTraces;
 use std::rc::Rc;
 use std::sync::Arc;
+use undo::UndoEntry;
 
 /// The maximum number of steps that [`Session::elect`] waits for an election.
 const ELECTION_STEPS_MAX: u32 = 2_000;
@@ -101,8 +105,8 @@ pub struct Session {
     /// The id, the name and the origin of the current branch.
     branch_header: branch::BranchHeader,
     other_branches: Vec<Rc<Branch>>,
-    undo_stack: Vec<UndoState>,
-    redo_stack: Vec<UndoState>,
+    undo_stack: Vec<UndoEntry>,
+    redo_stack: Vec<UndoEntry>,
     /// The number of branches created so far, which is also the id of the next one.
     next_branch_id: u32,
     /// Where the replay departed from the stored run when the session was opened, if it did.

@@ -56,7 +56,6 @@ impl Session {
     pub fn add_branch(&mut self, other: Self) {
         let Self { branch_header: header, history, playhead_us, next_branch_id, .. } = other;
         self.next_branch_id = self.next_branch_id.max(next_branch_id);
-        let index = self.other_branches.partition_point(|branch| branch.header.id < header.id);
-        self.other_branches.insert(index, Rc::new(Branch { header, history, playhead_us }));
+        self.insert_branch(Rc::new(Branch { header, history, playhead_us }));
     }
 }

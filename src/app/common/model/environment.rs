@@ -15,14 +15,37 @@ pub trait PageEnvironment {
 
     fn item(&self, key: &str) -> Option<String>;
 
-    /// Stores or removes an item. If this returns false, nothing has changed.
-    fn set_item(&mut self, key: &str, value: Option<&str>) -> bool;
+    /// Stores or removes an item of the user's work. If this returns false, nothing has changed, and the
+    /// [gate](super::storage_gate) makes leaving the page ask until the item is written.
+    fn set_item(&mut self, key: &str, value: Option<&str>) -> bool {
+        self.try_item(key, value)
+    }
+
+    /// Like [`set_item`](Self::set_item), but the gate forgets a failure. Use it for what nobody would miss, such as a
+    /// preference. Runs and drafts use it too: a second try may have another key, so they count their unsaved work
+    /// themselves.
+    fn try_item(&mut self, key: &str, value: Option<&str>) -> bool;
 
     /// An item that survives a reload but is private to this tab.
     fn tab_item(&self, key: &str) -> Option<String>;
 
     /// Stores an item for this tab, if possible.
     fn set_tab_item(&mut self, key: &str, value: &str);
+
+    /// Stores an item for this tab. If it does not fit, the outdated value is removed and the result is false.
+    fn try_tab_item(&mut self, key: &str, value: &str) -> bool {
+        self.set_tab_item(key, value);
+        let is_stored = self.tab_item(key).is_some_and(|stored| stored == value);
+        if !is_stored {
+            self.set_tab_item(key, "");
+        }
+        is_stored
+    }
+
+    /// Like [`try_tab_item`](Self::try_tab_item), for the user's work. The gate remembers a failure.
+    fn save_tab_item(&mut self, key: &str, value: &str) -> bool {
+        self.try_tab_item(key, value)
+    }
 
     /// Sends the web worker a long task, such as a search, as JSON. An empty text cancels the current task.
     fn send_worker_task(&mut self, task: &str);

@@ -9,6 +9,7 @@ pub mod loopback;
 pub mod next_step;
 pub mod preferences;
 pub mod route;
+pub mod storage_gate;
 #[cfg(test)]
 pub mod test_storage;
 pub mod worker;

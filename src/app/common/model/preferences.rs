@@ -111,6 +111,6 @@ impl Preferences {
     fn store(self, environment: &mut dyn PageEnvironment) {
         let protocol_view = if self.is_protocol_view { SystemOverride::Yes } else { SystemOverride::No };
         let codes = [self.is_dark, self.reduces_motion, protocol_view].map(SystemOverride::stored_code);
-        environment.set_item(PREFERENCES_KEY, Some(&codes.join(" ")));
+        environment.try_item(PREFERENCES_KEY, Some(&codes.join(" ")));
     }
 }

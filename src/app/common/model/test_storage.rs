@@ -22,12 +22,50 @@ pub struct Storage {
     pub is_full: bool,
     /// One bit for each coming write to `local`, repeating. A set bit makes it fail.
     pub failures: u8,
+    /// The values that `local` has refused to this tab, unless it has since written their keys again.
+    pub refused: Rc<RefCell<BTreeMap<String, String>>>,
     /// The longest value that `session` accepts.
     pub tab_item_max: Option<usize>,
     pub date_ms: Option<f64>,
     /// The user's answer to a confirmation, and how many there have been.
     pub consents: bool,
     pub confirmations: usize,
+}
+
+/// The key of an item that uses up the quota.
+const FILLER_KEY: &str = "filler";
+
+impl Storage {
+    /// The storage that another tab of this browser has.
+    pub fn for_new_tab(&self) -> Self {
+        Self { local: self.local.clone(), ..Self::default() }
+    }
+
+    /// A copy that shares nothing with this storage.
+    pub fn copy(&self) -> Self {
+        let [local, session] = [&self.local, &self.session].map(|items| Rc::new(items.as_ref().clone()));
+        Self { local, session, ..Self::default() }
+    }
+
+    pub fn is_filled(&self) -> bool {
+        self.local.borrow().contains_key(FILLER_KEY)
+    }
+
+    /// Uses up the quota for all tabs, or frees it.
+    pub fn set_filled(&self, is_filled: bool) {
+        self.local.borrow_mut().remove(FILLER_KEY);
+        self.local.borrow_mut().extend(is_filled.then(|| (FILLER_KEY.into(), String::new())));
+    }
+
+    /// The keys whose refused values the storage still lacks.
+    pub fn refused_keys(&self) -> Vec<String> {
+        let refused = self.refused.borrow();
+        refused
+            .iter()
+            .filter(|(key, value)| self.item(key).as_ref() != Some(value))
+            .map(|(key, _)| key.clone())
+            .collect()
+    }
 }
 
 impl PageEnvironment for Storage {
@@ -39,9 +77,11 @@ impl PageEnvironment for Storage {
         self.local.borrow().get(key).cloned()
     }
 
-    fn set_item(&mut self, key: &str, value: Option<&str>) -> bool {
+    fn try_item(&mut self, key: &str, value: Option<&str>) -> bool {
         self.failures = self.failures.rotate_left(1);
-        if self.failures & 1 == 1 || self.is_full && value.is_some() {
+        self.refused.borrow_mut().remove(key);
+        if self.failures & 1 == 1 || (self.is_full || self.is_filled()) && value.is_some() {
+            self.refused.borrow_mut().extend(value.map(|value| (key.into(), value.into())));
             return false;
         }
         self.local.borrow_mut().remove(key);

@@ -9,7 +9,7 @@ use gloo_utils::{document, window};
 use std::sync::LazyLock;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
-use web_sys::{Storage, Window};
+use web_sys::{BeforeUnloadEvent, Storage, Window};
 
 /// The real [`PageEnvironment`]. It uses web storage, and reaches the workers through [`Bridge`] events.
 #[derive(Clone, Copy, Debug, Default)]
@@ -40,7 +40,7 @@ impl PageEnvironment for Browser {
         storage(Window::local_storage)?.get_item(&format!("{KEY_PREFIX}{key}")).ok()?
     }
 
-    fn set_item(&mut self, key: &str, value: Option<&str>) -> bool {
+    fn try_item(&mut self, key: &str, value: Option<&str>) -> bool {
         // An embedded page stores nothing on purpose, so that is not reported as a failure.
         let Some(storage) = storage(Window::local_storage) else { return is_embedded() };
         let key = format!("{KEY_PREFIX}{key}");
@@ -55,6 +55,10 @@ impl PageEnvironment for Browser {
         if let Some(storage) = storage(Window::session_storage) {
             let _ = storage.set_item(&format!("{KEY_PREFIX}{key}"), value);
         }
+    }
+
+    fn save_tab_item(&mut self, key: &str, value: &str) -> bool {
+        is_embedded() || self.try_tab_item(key, value)
     }
 
     fn date_ms(&self) -> Option<f64> {
@@ -86,7 +90,11 @@ impl PageEnvironment for Browser {
 /// Makes the browser ask before the page is closed or replaced, until the listener is dropped.
 pub fn ask_before_leaving() -> EventListener {
     let options = EventListenerOptions::enable_prevent_default();
-    EventListener::new_with_options(&window(), "beforeunload", options, web_sys::Event::prevent_default)
+    EventListener::new_with_options(&window(), "beforeunload", options, |event| {
+        event.prevent_default();
+        // Chrome before 119 asks only if this is set. No browser shows the text.
+        event.unchecked_ref::<BeforeUnloadEvent>().set_return_value("unsaved");
+    })
 }
 
 /// The page's URL without its query and fragment.

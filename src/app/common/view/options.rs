@@ -162,7 +162,7 @@ pub fn with_protocol(base_run: &Run, family: Family) -> Run {
 const KRAFT_SEED: u64 = 36;
 
 /// The cluster of a sandbox whose settings the user has not changed.
-fn usual_sandbox(family: Family) -> Run {
+pub fn usual_sandbox(family: Family) -> Run {
     let raft = Run::newcomer();
     if family == Family::PAPER { raft } else { with_protocol(&raft, family).at_start(KRAFT_SEED) }.into_new_sandbox()
 }

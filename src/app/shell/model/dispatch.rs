@@ -59,7 +59,7 @@ impl Page {
                 self.apply_all(effect, environment);
             }
             PageMsg::SwitchProtocol(family) => {
-                let initial_run = self.context().run_at_start();
+                let initial_run = self.cluster_for_new_run();
                 if initial_run.protocol.family() != family {
                     self.begin_run(switched_sandbox(&initial_run), environment);
                 }
@@ -189,7 +189,7 @@ impl Page {
                 self.panels.new_cluster = NewCluster::default();
             }
             if overlay == Overlay::NewCluster && self.panels.new_cluster.chosen_run.is_none() {
-                self.panels.new_cluster.propose(self.context().run_at_start(), environment.random_seed());
+                self.panels.new_cluster.propose(self.cluster_for_new_run(), environment.random_seed());
             }
         }
     }

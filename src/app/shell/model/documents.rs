@@ -10,7 +10,6 @@ use crate::app::common::model::environment::PageEnvironment;
 use crate::app::panels::documents::model::draft::{Draft, Target};
 use crate::app::panels::documents::model::history::Direction;
 use crate::app::panels::documents::model::state::{DocumentMsg, EditorKind, OpenDocument};
-use crate::app::panels::documents::model::storage::set_tab_item;
 use crate::app::panels::state_editor::model::document::TableDocument;
 use crate::app::panels::state_editor::model::update::StateEditorMsg;
 use crate::app::panels::walkthrough::model::editor::Author;
@@ -218,7 +217,7 @@ impl Page {
                 && open_document.lesson.is_none();
         }
         if open_document != self.documents.stored_document {
-            set_tab_item(OPEN_DOCUMENT_KEY, &serde_json::to_string(&open_document).unwrap_or_default(), environment);
+            environment.try_tab_item(OPEN_DOCUMENT_KEY, &serde_json::to_string(&open_document).unwrap_or_default());
             self.documents.stored_document = open_document;
         }
     }

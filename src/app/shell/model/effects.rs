@@ -14,7 +14,6 @@ use crate::app::stage::run::model::branch_message::BranchMsg;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::lesson_player::LessonMsg;
 use crate::app::stage::run::model::view_state::{Overlay, ViewMsg};
-use crate::app::stage::saved_runs::model::current::RunsMsg;
 use crate::text::{Failure, Notice};
 
 /// Makes *Step* and *Back* move by a single event in the protocol view, which shows a run in full detail.
@@ -56,6 +55,7 @@ impl Page {
             Effect::RunNextTask(node) => self.control().run_next_task(node, environment),
             Effect::ShowTasks(node) => self.protocol_view.task_node = Some(node),
             Effect::Runs(msg) => self.open(msg, environment),
+            Effect::OpenExample(link) => self.open_example(link, environment),
             Effect::ToggleOption(option) => option_change::toggle_option(self, option, environment),
             Effect::Begin(run) => self.begin_run(*run, environment),
             Effect::ShowWalkthroughStep(step) => self.control().show_step(&step, environment),
@@ -100,14 +100,6 @@ impl Page {
             // A round has changed nothing until its first wave arrives.
             Effect::Branches(BranchMsg::Undo) if self.playback.round().is_some_and(Round::is_at_first_wave) => {
                 self.playback.stop();
-            }
-            // With no edit left, *Undo* returns to the previous run.
-            Effect::Branches(BranchMsg::Undo)
-                if self.session().is_some_and(|session| session.to_undo().is_none())
-                    && self.lesson_player.course().is_none()
-                    && self.runs.has_back(environment) =>
-            {
-                self.open(RunsMsg::Back, environment);
             }
             Effect::Branches(msg) => self.control().update_branches(msg, environment),
             Effect::Rename(title) => self.control().rename_run(title, environment),

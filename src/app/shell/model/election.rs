@@ -6,7 +6,7 @@ use super::page::Page;
 use super::places::SetAside;
 use crate::app::common::model::environment::PageEnvironment;
 use crate::app::stage::cluster::model::actions::commands;
-use crate::app::stage::election::model::{ElectionInput, is_by_hand, undo};
+use crate::app::stage::election::model::{ElectionInput, can_undo, is_by_hand, undo};
 use crate::app::stage::playback::model::player::PlaybackMsg;
 use crate::app::stage::run::model::view_state::Overlay;
 use crate::session::{BRANCHES_MAX, Session};
@@ -45,7 +45,8 @@ impl Page {
             ElectionInput::GoTo(position) => {
                 self.control().update_playback(PlaybackMsg::GoToStep(position), environment);
             }
-            ElectionInput::Undo => self.edit_election(undo, environment),
+            ElectionInput::Undo if can_undo(session) => self.edit_election(undo, environment),
+            ElectionInput::Undo => self.notice = Some(Notice::NothingToUndo { has_previous_run: false }),
             ElectionInput::Nothing => {}
         }
     }

@@ -1,6 +1,7 @@
 //! [`Page`], the state of the simulator. Features read its shared part through [`Page::context`], and the shell changes
 //! that part through [`Page::control`].
 
+use super::examples::OpenedExamples;
 use super::places::{Navigation, PanelState};
 use super::table_plan::TablePlan;
 use crate::app::common::model::environment::PageEnvironment;
@@ -77,6 +78,7 @@ pub struct Page {
     pub schedule_at_us: Option<u64>,
     pub(crate) callout: Option<Callout>,
     pub(crate) documents: Documents,
+    pub(super) examples: OpenedExamples,
     pub(crate) followed_hints: FollowedHints,
     pub(crate) mode_comparison: ModeComparison,
     pub(crate) lesson_tracker: LessonTracker,
@@ -117,6 +119,7 @@ impl Page {
             schedule_at_us: None,
             callout: None,
             documents: Documents::default(),
+            examples: OpenedExamples::load(environment),
             followed_hints: FollowedHints::default(),
             mode_comparison: ModeComparison::default(),
             lesson_tracker: LessonTracker::default(),

@@ -95,7 +95,7 @@ pub(super) fn has_character_shortcuts() -> bool {
 fn CharacterShortcuts() -> Html {
     let rerender = use_force_update();
     let on_select = Callback::from(move |is_on: bool| {
-        Browser.set_item(SHORTCUTS_STORAGE_KEY, (!is_on).then_some("off"));
+        Browser.try_item(SHORTCUTS_STORAGE_KEY, (!is_on).then_some("off"));
         rerender.force_update();
     });
     let options = [("page-off", false), ("page-on", true)]

@@ -78,14 +78,12 @@ impl ElectionInput {
             Effect::View(ViewMsg::Select(Some(Selected::Node(node)))) => Self::Act(ClusterAction::TimeOut(node)),
             Effect::View(ViewMsg::Select(Some(Selected::Message(message))))
             | Effect::Act(ClusterAction::Deliver(message)) => deliver(message),
-            Effect::Branches(BranchMsg::Redo) if has_future && session.to_redo().is_none() => Self::GoTo(position + 1),
+            Effect::Branches(BranchMsg::Redo) if has_future && !session.can_redo() => Self::GoTo(position + 1),
             Effect::Playback(PlaybackMsg::Step { .. }) if has_future => Self::GoTo(position + 1),
             Effect::Playback(PlaybackMsg::Step { .. }) => {
                 next_vote_message(session.sim()).map_or(Self::Nothing, deliver)
             }
             Effect::Playback(PlaybackMsg::Back { .. }) => Self::GoTo(position.saturating_sub(1)),
-            // The session would undo its newest step, but the user is looking at an earlier one.
-            Effect::Branches(BranchMsg::Undo) if has_future => Self::GoTo(position.saturating_sub(1)),
             Effect::Branches(BranchMsg::Undo) => Self::Undo,
             Effect::Inspect(_) => Self::Nothing,
             _ => return None,
@@ -99,9 +97,14 @@ pub fn can_undo(session: &Session) -> bool {
 
 /// Takes back the last edit. A link has no undo history, so its steps are taken back one by one.
 pub fn undo(session: &mut Session) {
-    if !session.undo() {
-        session.step_back();
-        session.forget_ahead();
+    if session.has_future() {
+        // The session would undo its newest step, but the user is looking at an earlier one.
+        session.undo_with(Session::step_back);
+    } else if session.undo() != Ok(true) {
+        session.undo_with(|session| {
+            session.step_back();
+            session.forget_ahead();
+        });
     }
 }
 

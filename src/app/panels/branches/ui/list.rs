@@ -59,7 +59,8 @@ fn branch_item(branch: &BranchView, &PanelContext { run, session, on_effect, .. 
 }
 
 pub fn panel(context: &PanelContext<'_>) -> Html {
-    let PanelContext { session, on_effect, .. } = *context;
+    let PanelContext { run, session, on_effect, .. } = *context;
+    let on_undo = on_effect.reform(|_| Effect::Branches(BranchMsg::Undo));
     let on_redo = on_effect.reform(|_| Effect::Branches(BranchMsg::Redo));
     html! {
         <section aria-label={label!("panel-branches")}>
@@ -67,11 +68,14 @@ pub fn panel(context: &PanelContext<'_>) -> Html {
             <h1 class="headline" tabindex="-1">{ label!("panel-branches") }</h1>
             <p class="note">{ label!("panel-branches-help") }</p>
             <ol class="futures">{ for session.branches().iter().map(|branch| branch_item(branch, context)) }</ol>
-            if session.to_redo().is_some() {
-                <p class="do">
+            <p class="do">
+                if let Some(text) = run.undo_label() {
+                    <Button onclick={on_undo}>{ text }</Button>
+                }
+                if session.can_redo() {
                     <Button onclick={on_redo}>{ label!("panel-redo") }</Button>
-                </p>
-            }
+                }
+            </p>
         </section>
     }
 }

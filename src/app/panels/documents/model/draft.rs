@@ -6,7 +6,7 @@
 //! read stays as it is.
 
 use super::history::{Direction, History};
-use super::storage::{StorageKeys, set_tab_item};
+use super::storage::StorageKeys;
 use super::typing::Keystroke;
 use crate::app::common::model::environment::PageEnvironment;
 use crate::label;
@@ -56,7 +56,7 @@ impl TabState {
     /// Leaves out the history if there is no room for it.
     fn write(&self, key: &str, environment: &mut dyn PageEnvironment) -> bool {
         let mut write =
-            |tab_state: &Self| serde_json::to_string(tab_state).is_ok_and(|text| set_tab_item(key, &text, environment));
+            |tab_state: &Self| serde_json::to_string(tab_state).is_ok_and(|text| environment.try_tab_item(key, &text));
         write(self) || write(&Self { history: History::new(self.history.present().to_owned()), ..self.clone() })
     }
 
@@ -71,7 +71,7 @@ impl TabState {
         self.is_unsaved = false;
         if text != self.seen {
             let id = self.own_id(keys, environment).unwrap_or_else(|| keys.new_id(environment));
-            if environment.set_item(&keys.draft_key(id), text.as_deref()) {
+            if environment.try_item(&keys.draft_key(id), text.as_deref()) {
                 (self.id, self.seen) = (Some(id), text);
             } else {
                 self.is_unsaved = true;

@@ -7,16 +7,6 @@ use crate::app::common::model::environment::PageEnvironment;
 /// How many deleted drafts of each kind a tab can restore.
 const DELETED_MAX: usize = 10;
 
-/// Stores an item for this tab. If it does not fit, the outdated value is removed and the result is false.
-pub fn set_tab_item(key: &str, value: &str, environment: &mut dyn PageEnvironment) -> bool {
-    environment.set_tab_item(key, value);
-    let is_stored = environment.tab_item(key).is_some_and(|stored| stored == value);
-    if !is_stored {
-        environment.set_tab_item(key, "");
-    }
-    is_stored
-}
-
 /// The keys for one kind of document, which start with this name. The `.1` in each is the version of its format.
 #[derive(Clone, Copy)]
 pub(super) struct StorageKeys(pub &'static str);
@@ -67,7 +57,7 @@ impl StorageKeys {
         let mut deleted_drafts: Vec<_> =
             is_deleted.then(|| text.to_owned()).into_iter().chain(other_drafts).take(DELETED_MAX).collect();
         // If the list does not fit, drop the oldest drafts until it does.
-        while !set_tab_item(&self.deleted_key(), &deleted_drafts.join("\n"), environment)
+        while !environment.try_tab_item(&self.deleted_key(), &deleted_drafts.join("\n"))
             && deleted_drafts.pop().is_some()
         {}
     }

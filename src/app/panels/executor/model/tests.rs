@@ -138,7 +138,7 @@ fn the_past_rows_survive_a_cancellation_its_undo_and_a_link() {
         let number = waiting.last().unwrap().number.try_into().unwrap();
         session.act_all(&[Command::Cancel { replica: node, number }]).unwrap();
         assert!(list(&session, node).past.contains(past.last().unwrap()), "press {press}");
-        session.undo();
+        session.undo().unwrap();
         assert_eq!(list(&session, node).past, past, "press {press}");
     }
 }

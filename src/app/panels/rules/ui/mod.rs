@@ -8,7 +8,6 @@ use crate::app::common::ui::controls::{click_handler, scroll_into_view, use_effe
 use crate::app::panels::rules::view::{AppliedRule, Rules, wording};
 use crate::app::stage::playback::model::player::PlaybackMsg;
 use crate::app::stage::run::model::effect::Effect;
-use crate::app::stage::saved_runs::model::current::RunsMsg;
 use crate::label;
 use crate::raft::checks::ProtocolRule;
 use crate::raft::{Family, ProtocolSettings, Variant};
@@ -81,9 +80,7 @@ fn rule_item(rule: &'static ProtocolRule, applied_rule: Option<&AppliedRule>, pr
     let is_disabled = rule.switch.is_some_and(|switch| rules.disabled.contains(&switch));
     let open_counterexample = rule.switch.map(|switch| {
         let family = rules.family;
-        on_effect.reform(move |_: MouseEvent| {
-            Effect::Runs(RunsMsg::OpenText(counterexample_link(family, switch).to_owned()))
-        })
+        on_effect.reform(move |_: MouseEvent| Effect::OpenExample(counterexample_link(family, switch).to_owned()))
     });
     let variant = |&variant: &Variant| {
         let button_label = label!("rules-what-if", change = rule_change_name(variant.name()));

@@ -3,5 +3,6 @@
 pub mod endings;
 pub mod export;
 pub mod links;
+pub mod run_files;
 pub mod targets;
 pub mod video;

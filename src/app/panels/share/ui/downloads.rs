@@ -4,6 +4,7 @@ use crate::app::common::model::files::file_name;
 use crate::app::common::ui::bridge::{Bridge, download};
 use crate::app::panels::share::model::export::{check_diagram, parse_step_range};
 use crate::app::panels::share::model::links;
+use crate::app::panels::share::model::run_files::RunFile;
 use crate::app::stage::run::model::context::RunContext;
 use crate::app::stage::saved_runs::model::current::Runs;
 use crate::app::stage::saved_runs::model::store;
@@ -17,7 +18,7 @@ const TITLE_CHARS_MAX: usize = 80;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Format {
-    Scenario,
+    Run(RunFile),
     Text,
     JsonLines,
     Mermaid,
@@ -73,7 +74,7 @@ pub fn start_export(
             Bridge::StartVideo.send(&serde_json::json!({ "name": file_stem, "title": title }).to_string());
             return Ok(Some((first_step, last_step)));
         }
-        Format::Scenario => save("json", "application/json", session.with_author_note(session.run()).to_json() + "\n"),
+        Format::Run(file) => file.texts(session).into_iter().for_each(|text| save("json", "application/json", text)),
         Format::Mermaid => {
             let (session, first_step, last_step) = parse_step_range(session, from_text, to_text)?;
             let diagram = export::mermaid(&session, first_step, last_step);

@@ -17,6 +17,7 @@ use crate::app::common::ui::select::Select;
 use crate::app::common::ui::text_field::Text;
 use crate::app::common::ui::{address, browser, manual};
 use crate::app::panels::share::model::links;
+use crate::app::panels::share::model::run_files::RunFile;
 use crate::app::panels::share::model::targets::{ENDING_FIELD, Sharing, TARGET_FIELD, Target};
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::view_state::Overlay;
@@ -54,6 +55,8 @@ pub struct ShareProps {
     /// The embed code of the selected link.
     pub embed_code: String,
     pub title: String,
+    /// The files as which the run can be downloaded, each with its label.
+    pub run_files: Vec<(RunFile, String)>,
     /// In a lesson, two texts to copy: its link with the answers hidden, and the student's result.
     pub classroom_texts: Option<[String; 2]>,
     /// The current virtual time, in microseconds.
@@ -411,7 +414,12 @@ fn ExportSections(ExportSectionsProps { share_props: share, copied_text }: &Expo
                         <label for="title">{ label!("share-title") }</label>
                         <Text id="title" max_length=200 text={title.clone()} on_change={on_title.clone()} />
                     </p>
-                    <p class="buttons">{ export_button(label!("share-scenario"), Format::Scenario) }</p>
+                    <p class="buttons">
+                        { for share.run_files.iter().map(|(file, caption)| export_button(caption.clone(), Format::Run(*file))) }
+                    </p>
+                    if share.run_files.len() > 1 {
+                        <p class="note">{ label!("share-scenario-omits-branches") }</p>
+                    }
                     { time_field(label!("share-start-time"), &from) }
                     { time_field(label!("share-end-time"), &to) }
                     <p class="buttons">
@@ -454,12 +462,14 @@ pub fn panel(
         Some(course) => links::embed_route(course.title(), &sharing.route, &address, links::LESSON_EMBED_SIZE),
         None => links::embed_route(&session.base().title, &sharing.route, &address, links::RUN_EMBED_SIZE),
     };
+    let run_files: Vec<_> = RunFile::offered(session).into_iter().map(|file| (file, file.label(session))).collect();
     html! {
         <Share
             {sharing}
             {walkthrough}
             {classroom_texts}
             {embed_code}
+            {run_files}
             title={session.base().title.clone()}
             now_us={session.playhead_us()}
             {on_open_editor}

@@ -43,7 +43,7 @@ pub fn claim(
     if !assignment.challenge_keys().is_empty() {
         for (key, value) in [(OWNER_KEY, owner(assignment, student_id).as_str()), (URL_KEY, url)] {
             environment.set_tab_item(key, value);
-            is_stored &= environment.set_item(key, Some(value));
+            is_stored &= environment.try_item(key, Some(value));
         }
     }
     is_stored

@@ -74,7 +74,7 @@ pub fn default_title(assignment: &Assignment) -> String {
 pub fn remember_assignment(assignment: &Assignment, title: &str, environment: &mut dyn PageEnvironment) {
     let key = format!("{KEY_PREFIX}{}", assignment.code_digits());
     if !title.is_empty() || environment.item(&key).is_none() {
-        environment.set_item(&key, Some(title));
+        environment.try_item(&key, Some(title));
     }
 }
 

@@ -22,8 +22,4 @@ impl LogInput {
         let is_saved = environment.set_item(PATTERNS_KEY, (!patterns.is_empty()).then_some(patterns));
         self.unsaved_patterns = (!is_saved).then(|| patterns.to_owned());
     }
-
-    pub(crate) fn has_unsaved_patterns(&self) -> bool {
-        self.unsaved_patterns.as_ref().is_some_and(|patterns| !patterns.is_empty())
-    }
 }

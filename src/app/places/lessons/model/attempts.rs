@@ -5,7 +5,6 @@
 
 use crate::app::common::model::checksum::checksum;
 use crate::app::common::model::environment::PageEnvironment;
-use crate::app::panels::documents::model::storage::set_tab_item;
 use crate::app::stage::saved_runs::model::opening::replay_stored_run;
 use crate::app::stage::saved_runs::model::store;
 use crate::document::encoded_run::EncodedRun;
@@ -65,7 +64,7 @@ impl AttemptKey {
         let json = encoded_run.and_then(|encoded_run| serde_json::to_string(encoded_run).ok());
         match self {
             Self::Chapter(storage_key) => environment.set_item(storage_key, json.as_deref()),
-            Self::Goal(storage_key) => set_tab_item(storage_key, &json.unwrap_or_default(), environment),
+            Self::Goal(storage_key) => environment.save_tab_item(storage_key, &json.unwrap_or_default()),
         }
     }
 }

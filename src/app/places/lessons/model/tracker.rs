@@ -171,10 +171,7 @@ impl LessonTracker {
             .map(|(_, encoded_run)| encoded_run);
         let Some(key) = key else { return true };
         let encoded_run = runs.task_attempt().map(EncodedRun::of);
-        // An embedded page stores nothing, which is not a failure.
-        let is_saved = encoded_run == saved_run
-            || key.save(encoded_run.as_ref(), environment)
-            || runs.route.has_parameter("embed");
+        let is_saved = encoded_run == saved_run || key.save(encoded_run.as_ref(), environment);
         self.saved_attempt = if is_saved { encoded_run } else { saved_run }.map(|encoded_run| (key, encoded_run));
         is_saved
     }

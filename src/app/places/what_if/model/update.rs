@@ -13,7 +13,6 @@ use crate::app::common::model::worker::{self, Job, Task};
 use crate::app::places::what_if::view::wording::error;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::view_state::Overlay;
-use crate::app::stage::saved_runs::model::current::RunsMsg;
 use crate::experiment::{Design, Preset, Report, Study};
 use crate::label;
 use crate::raft::Family;
@@ -32,6 +31,17 @@ fn read_design(design_json: &str) -> Result<Design, InputError> {
         ));
     }
     serde_json::from_str(design_json).map_err(|error| InputError::new(Code::Shape, "experiment", error.to_string()))
+}
+
+/// Gives a cluster the changed rules of a run.
+fn with_changes_of(run: &Run, mut cluster: Run) -> Run {
+    for change in run.protocol.changes() {
+        cluster.protocol.apply_change(change);
+    }
+    let Some(quorum) = run.protocol.quorum() else { return cluster };
+    cluster.protocol.set_quorum(quorum);
+    // Quorum sizes suit only one number of nodes.
+    if cluster.replicas == run.replicas { cluster } else { cluster.resized(run.replicas) }
 }
 
 impl WhatIf {
@@ -84,9 +94,10 @@ impl WhatIf {
         &mut self,
         msg: WhatIfMsg,
         run: &Run,
+        mut cluster: Run,
         environment: &mut dyn PageEnvironment,
     ) -> Result<Option<Effect>, InputError> {
-        let (rule_change, mut cluster) = (self.rule_change, run.at_start(run.seed));
+        let rule_change = self.rule_change;
         match msg {
             WhatIfMsg::Show(tab) => self.tab = tab,
             WhatIfMsg::ShowAllFields(shows_all) => self.shows_all_fields = shows_all,
@@ -104,8 +115,9 @@ impl WhatIf {
                 self.send_task(&task, WorkerActivity::Searching(run.protocol.family()), environment);
             }
             WhatIfMsg::Start { keeps_changes } => {
-                if !keeps_changes {
-                    cluster.protocol.clear_changes();
+                cluster.protocol.clear_changes();
+                if keeps_changes {
+                    cluster = with_changes_of(run, cluster);
                 }
                 return Ok(Some(Effect::Begin(Box::new(rule_change.apply(&cluster)?))));
             }
@@ -116,8 +128,7 @@ impl WhatIf {
             // A reload must not replace the user's version with that of the link.
             WhatIfMsg::Edit(form) => (self.form, self.opened_link) = (form, None),
             WhatIfMsg::Run => {
-                // The current run is often a counterexample with a changed rule. The experiment must not inherit that,
-                // because the form has its own field for rule changes.
+                // The form has its own field for rule changes.
                 cluster.protocol.clear_changes();
                 let design = self.form.to_design()?;
                 let base_run = if design.preset == Preset::CurrentMoment { run } else { &cluster };
@@ -132,7 +143,7 @@ impl WhatIf {
             WhatIfMsg::OpenTrial { setting_index: setting, trial_number } => {
                 if let Some((experiment, _)) = self.results.as_deref() {
                     let trial_link = experiment.study.trial_run(setting, trial_number)?.to_link();
-                    return Ok(Some(Effect::Runs(RunsMsg::OpenText(trial_link))));
+                    return Ok(Some(Effect::OpenExample(trial_link)));
                 }
             }
             WhatIfMsg::OpenDesign { design_json, run_hash } => {
@@ -147,14 +158,16 @@ impl WhatIf {
         Ok(None)
     }
 
+    /// Handles a message. A new run or experiment gets the settings of `cluster`.
     pub fn update(
         &mut self,
         msg: WhatIfMsg,
         session: &Session,
+        cluster: Run,
         environment: &mut dyn PageEnvironment,
     ) -> Option<Effect> {
         let opens_screen = matches!(msg, WhatIfMsg::Show(_) | WhatIfMsg::Choose(_) | WhatIfMsg::OpenDesign { .. });
-        let result = self.handle(msg, &session.run(), environment);
+        let result = self.handle(msg, &session.run(), cluster, environment);
         self.error = result.as_ref().err().map(error);
         // The error may be about a hidden field.
         self.shows_all_fields |= self.error.is_some() && self.tab == Tab::Experiment;

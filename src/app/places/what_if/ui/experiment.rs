@@ -15,6 +15,7 @@ use crate::experiment::{Preset, SETTINGS_MAX, SweptParameter, TRIALS_MAX};
 use crate::label;
 use crate::raft::{Family, ProtocolSettings, REPLICAS_MAX, ReplicaId};
 use crate::report::wording::{language, node, rule_change_name};
+use crate::scenario::Run;
 use crate::scenario::v1::ProtocolName;
 use crate::session::Session;
 use std::rc::Rc;
@@ -99,7 +100,12 @@ fn setting_fields(
 
 /// The fields of the sweep, and, for the preset *The current moment*, whether its trials keep the run's messages and
 /// timers.
-fn sweep_and_preset_fields(form: &ExperimentForm, session: &Session, send: &Callback<ExperimentForm>) -> Html {
+fn sweep_and_preset_fields(
+    form: &ExperimentForm,
+    session: &Session,
+    cluster: &Run,
+    send: &Callback<ExperimentForm>,
+) -> Html {
     let checkbox = |label_id: &str, checked: bool, toggle: fn(&mut ExperimentForm, Event)| {
         html! {
             <label class="experiment-option">
@@ -111,7 +117,7 @@ fn sweep_and_preset_fields(form: &ExperimentForm, session: &Session, send: &Call
     // `sweep_texts` holds the range of the sweep, and the number of the node whose timeout it varies.
     let on_range = edit_callback(form, send, |form, event: InputEvent| form.sweep_texts[0] = input_value(&event));
     let on_node = edit_callback(form, send, |form, index: usize| form.sweep_texts[1] = (index + 1).to_string());
-    let node_count = form.sweep_cluster_size(form.preset.defaults_for(session.base()).nodes.unwrap_or(1));
+    let node_count = form.sweep_cluster_size(form.preset.defaults_for(cluster).nodes.unwrap_or(1));
     // If the user shrinks the cluster, the selected node stays in the list. Running the experiment then reports it.
     let node_names: Rc<[String]> =
         (0..node_count.max(form.swept_node()).min(REPLICAS_MAX)).map(|id| node(session, ReplicaId(id))).collect();
@@ -160,8 +166,8 @@ fn sweep_and_preset_fields(form: &ExperimentForm, session: &Session, send: &Call
     }
 }
 
-pub fn tab(what_if: &WhatIf, context: &PanelContext<'_>, send: &Callback<WhatIfMsg>) -> Html {
-    let cluster = context.session.base();
+pub fn tab(what_if: &WhatIf, context: &PanelContext<'_>, own_cluster: &Run, send: &Callback<WhatIfMsg>) -> Html {
+    let cluster = if what_if.form.preset == Preset::CurrentMoment { context.session.base() } else { own_cluster };
     let (form, placeholders) = (&what_if.form, SettingRow::of(&what_if.form.preset.defaults_for(cluster)));
     let on_form = &send.reform(WhatIfMsg::Edit);
     let setting_fieldset = |(index, row): (usize, &SettingRow)| {
@@ -215,7 +221,7 @@ pub fn tab(what_if: &WhatIf, context: &PanelContext<'_>, send: &Callback<WhatIfM
                 </div>
                 <p class="note">{ wording::preset_description(form.preset) }</p>
                 if shows_all {
-                    { sweep_and_preset_fields(form, context.session, on_form) }
+                    { sweep_and_preset_fields(form, context.session, cluster, on_form) }
                     { for form.used_rows().iter().enumerate().map(setting_fieldset) }
                 }
                 <p

@@ -9,7 +9,6 @@ use crate::app::panels::why::ui::Causes;
 use crate::app::places::what_if::model::find_violation::{FindViolationMsg, Progress, SearchOptions, ViolationSearch};
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::ui::PanelContext;
-use crate::app::stage::saved_runs::model::current::RunsMsg;
 use crate::label;
 use crate::raft::ProtocolSettings;
 use crate::report::wording::{language, rule_change_name};
@@ -58,7 +57,7 @@ pub fn panel(
     on_search: Callback<FindViolationMsg>,
 ) -> Html {
     let family = session.base().protocol.family();
-    let on_open = &on_effect.reform(|link| Effect::Runs(RunsMsg::OpenText(link)));
+    let on_open = &on_effect.reform(Effect::OpenExample);
     // These are in the order of `SEARCH_CONDITIONS`.
     let condition_labels = [
         "search-safety-is-violated",

@@ -13,7 +13,6 @@ use crate::app::places::what_if::model::rule_change::{NODES_MAX, RuleChange};
 use crate::app::places::what_if::model::state::{Finding, Tab, WhatIf, WhatIfMsg, WorkerActivity};
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::ui::PanelContext;
-use crate::app::stage::saved_runs::model::current::RunsMsg;
 use crate::label;
 use crate::raft::{Impact, QUORUM, Quorum};
 use crate::report::counterexample::counterexample_link;
@@ -132,7 +131,7 @@ fn evidence(what_if: &WhatIf, context: &PanelContext<'_>, send: &Callback<WhatIf
         }
         Finding::Nothing { .. } => "",
     };
-    let on_open = controls::click_handler(Effect::Runs(RunsMsg::OpenText(link.to_owned())), context.on_effect);
+    let on_open = controls::click_handler(Effect::OpenExample(link.to_owned()), context.on_effect);
     let start_button = |caption: String, keeps_changes| {
         html! {
             <Button onclick={controls::click_handler(WhatIfMsg::Start { keeps_changes }, send)}>{ caption }</Button>

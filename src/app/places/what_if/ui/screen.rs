@@ -6,12 +6,14 @@ use crate::app::places::what_if::model::find_violation::{FindViolationMsg, Viola
 use crate::app::places::what_if::model::state::{Tab, WhatIf, WhatIfMsg};
 use crate::app::stage::run::ui::PanelContext;
 use crate::label;
+use crate::scenario::Run;
 use yew::prelude::*;
 
 pub fn screen(
     what_if: &WhatIf,
     search: &ViolationSearch,
     context: &PanelContext<'_>,
+    cluster: &Run,
     send: &Callback<WhatIfMsg>,
     on_search: Callback<FindViolationMsg>,
 ) -> Html {
@@ -30,7 +32,7 @@ pub fn screen(
             ) }
             { match what_if.tab {
                     Tab::Rule => prediction::tab(what_if, context, send),
-                    Tab::Experiment => experiment::tab(what_if, context, send),
+                    Tab::Experiment => experiment::tab(what_if, context, cluster, send),
                     Tab::Search => find_violation::panel(search, context, on_search),
                 } }
         </>

@@ -56,7 +56,7 @@ impl App {
     /// Updates the current entry even during playback, so that the user can return to this moment.
     pub(super) fn prepare_to_leave(&mut self) {
         if self.should_update_address() {
-            self.page.save_run(&mut *self.environment);
+            self.page.save_run(&mut self.environment);
             self.propose_entry();
             self.store_unwritten_entry();
         }
@@ -71,7 +71,7 @@ impl App {
             if is_address_sufficient && entry.address == self.history.written_entry().address {
                 return self.history.propose(entry.route.into());
             }
-            entry.serial = Some(unwritten::next_serial(&mut *self.environment));
+            entry.serial = Some(unwritten::next_serial(&mut self.environment));
         }
         self.history.propose(entry);
     }
@@ -80,7 +80,7 @@ impl App {
     /// the storage of its tab, so it stores nothing.
     fn store_unwritten_entry(&mut self) {
         if self.history.has_address_bar() {
-            unwritten::record(self.history.written_entry(), self.history.latest_entry(), &mut *self.environment);
+            unwritten::record(self.history.written_entry(), self.history.latest_entry(), &mut self.environment);
         }
     }
 

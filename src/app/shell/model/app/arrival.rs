@@ -8,6 +8,7 @@
 use super::history::RouteCause;
 use super::{App, LessonDownload, PracticePage};
 use crate::app::common::model::environment::LoadedLessons;
+use crate::app::common::model::environment::PageEnvironment;
 use crate::app::common::model::route::{
     BEAT, COMPARE, LessonLink, NODE, PANEL, Parameters, Route, Screen, Subject, TASKS, WHY,
 };
@@ -78,7 +79,7 @@ impl App {
 
     fn start_simulator_once(&mut self) {
         if !std::mem::replace(&mut self.has_started_simulator, true) {
-            self.page.start(&mut *self.environment);
+            self.page.start(&mut self.environment);
         }
     }
 
@@ -90,7 +91,7 @@ impl App {
                 || !matches!(route.subject, Subject::Lesson(_))
         };
         self.page.restore_view(!route.fragment.is_empty(), |name| route.view.get(name).filter(|_| applies_now(name)));
-        self.page.synchronise(&mut *self.environment);
+        self.page.synchronise(&mut self.environment);
     }
 
     /// Goes to a place or a screen of the simulator.
@@ -116,7 +117,7 @@ impl App {
         self.pending_route = None;
         self.send_to_page(PageMsg::Navigate(NavigationMsg::Go(Place::Practice)));
         let (route, place_states, environment) =
-            (self.page.runs.route.to_subject(subject), &mut self.place_states, &mut *self.environment);
+            (self.page.runs.route.to_subject(subject), &mut self.place_states, &mut self.environment);
         let page_or_error = match AssignmentPage::from_subject(&route.subject) {
             Some(page) => page
                 .inspect(|page| place_states.assignments.open(page, route.to_url(""), environment))
@@ -150,7 +151,7 @@ impl App {
             // The previous history entry still links to the unedited table, which must not replace the edited one.
             route.fragment.clear();
         }
-        self.page.save_run(&mut *self.environment);
+        self.page.save_run(&mut self.environment);
         self.navigate(NavigationMsg::Show(None));
         if let Some(session) = election_of_route(&mut route) {
             return self.open_election(session, route);
@@ -187,9 +188,9 @@ impl App {
     }
 
     fn open_election(&mut self, session: Session, route: Route) {
-        self.page.begin_election(session, &mut *self.environment);
+        self.page.begin_election(session, &mut self.environment);
         self.page.runs.route = route.clone();
-        self.page.synchronise(&mut *self.environment);
+        self.page.synchronise(&mut self.environment);
         self.show_screen(route);
     }
 
@@ -223,13 +224,13 @@ impl App {
                 self.page.view_state.requested_beat = route.view.get(BEAT);
                 self.page.protocol_view.requested_selection = route.view.get("select");
                 self.page.protocol_view.requested_task_node = route.view.get(TASKS);
-                self.page.synchronise(&mut *self.environment);
+                self.page.synchronise(&mut self.environment);
             }
             // The fragment has changed meanwhile, because the user cancelled opening the run. Reporting that as a move
             // in the history adds no entry.
             _ if route.fragment != self.page.runs.route.fragment => return Some(RouteCause::History),
             Subject::Goal(name) => self.send_to_page(PageMsg::StartGoal(name.clone())),
-            _ if cause == RouteCause::Load => resume_goal(&mut self.page, &mut *self.environment),
+            _ if cause == RouteCause::Load => resume_goal(&mut self.page, &mut self.environment),
             _ => {}
         }
         if cause != RouteCause::Link {
@@ -269,7 +270,7 @@ impl App {
             self.send_to_page(Effect::Lesson(LessonMsg::Guess(response)));
         }
         self.page.control().play_to_figure();
-        self.page.synchronise(&mut *self.environment);
+        self.page.synchronise(&mut self.environment);
     }
 
     /// Shows the route's screen, and the experiment or the rule change that it names for *What if?*.
@@ -297,7 +298,7 @@ impl App {
     /// Selects the [`RuleChange`] in a URL, or reports that its parameters are invalid.
     fn show_rule_change(&mut self, change_parameters: &Parameters) {
         let Some(rule_change) =
-            RuleChange::from_parameters(change_parameters, self.page.context().run_at_start().protocol.family())
+            RuleChange::from_parameters(change_parameters, self.page.cluster_for_new_run().protocol.family())
         else {
             let parameter_texts =
                 ["change", "quorum"].map(|name| Some(format!("{name}={}", change_parameters.get(name)?)));
@@ -347,7 +348,7 @@ impl App {
     pub(super) fn continue_walkthrough(&mut self) {
         if self.page.lesson_player.awaited_step().is_some() {
             self.page.control().stop_waiting_for_lessons();
-            self.page.synchronise(&mut *self.environment);
+            self.page.synchronise(&mut self.environment);
         }
     }
 }

@@ -4,6 +4,7 @@
 //! `www/early.js` repeats the test for the welcome screen, because it needs the result before the first paint.
 
 use super::App;
+use crate::app::common::model::environment::PageEnvironment;
 use crate::app::common::model::route::{Parameters, Route, Screen, Subject};
 use crate::app::shell::model::documents::has_shown_document;
 use crate::app::shell::model::places::Place;
@@ -22,7 +23,7 @@ impl App {
     /// Redirects a URL that names nothing to the user's unfinished lesson, or a new user to the welcome screen. Any
     /// other route is returned unchanged.
     pub(super) fn landing_route(&self, route: Route) -> Route {
-        let environment = &*self.environment;
+        let environment = &self.environment;
         let is_bare_url = route.subject == Subject::Sandbox
             && route.fragment.is_empty()
             && route.screen.is_none()
@@ -59,7 +60,7 @@ impl App {
             _ => return,
         };
         if self.environment.item(LAST_LESSON_KEY) != query {
-            self.environment.set_item(LAST_LESSON_KEY, query.as_deref());
+            self.environment.try_item(LAST_LESSON_KEY, query.as_deref());
         }
     }
 }

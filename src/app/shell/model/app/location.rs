@@ -106,7 +106,7 @@ impl App {
             // The cluster determines the protocol whose rule is changed.
             (_, Some(Screen::WhatIf)) if rule_change != Parameters::default() => Route {
                 rule_change,
-                fragment: self.page.context().run_at_start().to_link(),
+                fragment: self.page.cluster_for_new_run().to_link(),
                 ..screen_route(Screen::WhatIf)
             },
             (_, Some(Screen::WhatIf)) => self

@@ -32,6 +32,7 @@ use super::places::Place;
 use super::shortcuts::{Key, Shortcut};
 use crate::app::common::model::environment::{LoadedLessons, PageEnvironment};
 use crate::app::common::model::route::{Route, Subject};
+use crate::app::common::model::storage_gate::StorageGate;
 use crate::app::places::assignments::model::pages::AssignmentPage;
 use crate::app::places::assignments::model::state::{AssignmentMsg, Assignments};
 use crate::app::places::lessons::model::message::ListMsg;
@@ -117,7 +118,7 @@ pub struct LoadConditions {
 pub struct App {
     page: Page,
     place_states: PlaceStates,
-    environment: Box<dyn PageEnvironment>,
+    environment: StorageGate,
     history: BrowserHistory,
     /// The route whose lesson or run is still loading, and how the user came to it.
     pending_route: Option<(Route, RouteCause)>,
@@ -184,7 +185,7 @@ impl App {
         let mut app = Self {
             page: Page::empty(simulator_route, &*environment),
             place_states,
-            environment,
+            environment: StorageGate::new(environment),
             history,
             pending_route: None,
             has_started_simulator: false,
@@ -221,12 +222,12 @@ impl App {
         let has_unsaved_run = self.history.has_address_bar() && self.page.runs.has_unsaved_work();
         has_unsaved_run
             || self.page.has_unsaved_draft()
-            || self.page.log_input.has_unsaved_patterns()
+            || self.environment.has_unsaved_work()
             || self.place_states.assignments.has_unsaved_work()
     }
 
     fn send_to_page(&mut self, msg: impl Into<PageMsg>) {
         // The 0 is the number of words in the narration, which only paces playback.
-        self.page.handle(msg.into(), 0, &mut *self.environment);
+        self.page.handle(msg.into(), 0, &mut self.environment);
     }
 }

@@ -101,7 +101,7 @@ impl App {
             }
         } else if let Some(index) = self.unsaved_run_of(history_entry) {
             self.reopen(RunsMsg::OpenUnsaved(index), history_entry.route_to_open_run());
-        } else if let Some(stored_run) = StoredRun::of_entry(history_entry, &*self.environment) {
+        } else if let Some(stored_run) = StoredRun::of_entry(history_entry, &self.environment) {
             self.open_stored(stored_run);
         } else {
             self.arrive(fallback_route(history_entry).clone(), RouteCause::History);
@@ -172,8 +172,8 @@ impl App {
         let is_guest = self.page.runs.is_guest() && self.page.session().is_some();
         let Some(run) = linked_run(route).filter(|_| is_guest) else { return };
         if was_unsaved {
-            self.page.control().save_edit(&mut *self.environment);
-        } else if let Some(id) = store::find_continuation(&run, &*self.environment) {
+            self.page.control().save_edit(&mut self.environment);
+        } else if let Some(id) = store::find_continuation(&run, &self.environment) {
             self.page.notice.get_or_insert(Notice::Failed(Failure::EarlierState(id)));
         }
     }

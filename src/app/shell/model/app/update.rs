@@ -50,7 +50,7 @@ impl App {
     fn dispatch_and_record(&mut self, msg: AppMsg, narration_words: usize) -> Redraw {
         // Playback does not change the route.
         if let (&AppMsg::Page(PageMsg::Tick(elapsed_ms)), None) = (&msg, &self.pending_route) {
-            return self.page.handle(PageMsg::Tick(elapsed_ms), narration_words, &mut *self.environment);
+            return self.page.handle(PageMsg::Tick(elapsed_ms), narration_words, &mut self.environment);
         }
         // `old_route` describes the whole page. That of `Runs` is the part that the simulator edits itself.
         let (old_route, old_simulator_route) = (self.route(), self.page.runs.route.clone());
@@ -126,7 +126,7 @@ impl App {
             AppMsg::Go(place) => self.navigate(NavigationMsg::Go(place)),
             AppMsg::Blurred => return None,
             AppMsg::LinkPasted(link)
-                if let Some(stored_run) = StoredRun::matching_link(&Route::parse(&link), &*self.environment) =>
+                if let Some(stored_run) = StoredRun::matching_link(&Route::parse(&link), &self.environment) =>
             {
                 self.open_stored(stored_run);
             }
@@ -147,8 +147,8 @@ impl App {
                     return None;
                 }
                 // The address bar is updated lazily, so the tab's storage may have a later form of this entry.
-                let latest_entry = unwritten::catch_up(&entry, &*self.environment);
-                unwritten::leave_current_entry(&mut *self.environment);
+                let latest_entry = unwritten::catch_up(&entry, &self.environment);
+                unwritten::leave_current_entry(&mut self.environment);
                 // The browser still has the outdated form of this entry, so the latest form is pending again.
                 self.history.propose(latest_entry.clone());
                 self.return_to(&latest_entry);
@@ -165,7 +165,7 @@ impl App {
             AppMsg::RetryLessons => self.place_states.download = LessonDownload::Requested,
             AppMsg::SkipLessons => self.continue_walkthrough(),
             AppMsg::Practice(msg) => {
-                if let Some(request) = self.place_states.practice.update(msg, &mut *self.environment) {
+                if let Some(request) = self.place_states.practice.update(msg, &mut self.environment) {
                     self.open_practice(request.into());
                 }
             }
@@ -177,7 +177,7 @@ impl App {
                 };
                 // A claim only stores which student is working on the assignment, so it needs no redraw.
                 let needs_redraw = !matches!(msg, AssignmentMsg::Solve(SolveMsg::ClaimChallenges));
-                if let Some(next_page) = assignments.update(msg, page, lessons, &mut *self.environment) {
+                if let Some(next_page) = assignments.update(msg, page, lessons, &mut self.environment) {
                     self.open_practice(next_page.into());
                 }
                 return needs_redraw.then_some(cause);
@@ -205,7 +205,7 @@ impl App {
             self.navigate(NavigationMsg::Go(Place::Sandbox));
             cause = RouteCause::Navigation;
         }
-        (self.page.handle(msg, narration_words, &mut *self.environment) == Redraw::All).then_some(cause)
+        (self.page.handle(msg, narration_words, &mut self.environment) == Redraw::All).then_some(cause)
     }
 
     /// Discards the downloaded lessons, which are in the old language, and rebuilds the text on screen.

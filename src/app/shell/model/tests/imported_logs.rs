@@ -70,14 +70,13 @@ fn earlier_patterns_do_not_change_a_log_in_a_known_format_until_they_are_applied
 }
 
 #[test]
-fn patterns_that_cannot_be_stored_stay_in_the_tab_as_unsaved_work() {
+fn patterns_that_cannot_be_stored_stay_in_the_tab() {
     let mut visit = Visit::new("");
     visit.browser.is_full = true;
     visit.paste(FREE_TEXT);
     visit.check_logs(CheckLogsMsg::Patterns(PATTERN.into()));
     visit.paste(FREE_TEXT);
     assert_eq!(visit.log_headline().unwrap(), "1 violation");
-    assert!(visit.page.log_input.has_unsaved_patterns());
 }
 
 #[test]

@@ -7,6 +7,7 @@ mod clients;
 mod corrections;
 mod course;
 mod elections;
+mod examples;
 mod executor;
 mod extensions;
 mod failed_downloads;
@@ -47,7 +48,7 @@ mod verdicts;
 mod viewpoint;
 mod views;
 mod visit;
-mod visits;
+mod walk;
 mod why;
 
 use super::message::PageMsg;

@@ -263,7 +263,7 @@ fn share_says_what_the_link_leaves_out() {
     let omission = |tab: &BrowserTab| tab.page().sharing().unwrap().omission.unwrap_or_default();
     assert_eq!(omission(&sender), "");
     sender.send(Effect::Branches(BranchMsg::Compare(None)));
-    assert_eq!(omission(&sender), "This link leaves out your other branch.");
+    assert!(omission(&sender).starts_with("The link and the HTML file leave out your other branch."));
 
     // These values do not compress.
     let write = |index: u64| Command::Append { replica: ReplicaId(0), key: 0, value: index.pow(5) % 999_983, count: 1 };

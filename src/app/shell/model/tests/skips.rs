@@ -21,7 +21,7 @@ fn open(session: &Session) -> BrowserTab {
 fn failure(tab: &mut BrowserTab, skip: PlaybackMsg) -> Option<(String, bool)> {
     let state = |tab: &BrowserTab| {
         let session = tab.page().session().unwrap();
-        let edits = [session.to_undo(), session.to_redo()].map(|edit| edit.is_some());
+        let edits = [session.to_undo().is_some(), session.can_redo()];
         (session.playhead_us(), session.length(), session.known_us(), edits, tab.moment())
     };
     let before = state(tab);

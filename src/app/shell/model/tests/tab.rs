@@ -34,6 +34,8 @@ pub struct BrowserTab {
     pub is_hurried: bool,
     /// Whether downloads fail.
     pub is_offline: bool,
+    /// How often the page has been loaded again.
+    pub load_count: usize,
     /// The real time, which advances only in pauses.
     now_ms: f64,
 }
@@ -88,6 +90,7 @@ impl BrowserTab {
             index: 0,
             is_hurried: false,
             is_offline: false,
+            load_count: 0,
             now_ms: 0.0,
         };
         tab.serve();
@@ -96,7 +99,7 @@ impl BrowserTab {
 
     /// Another tab of the same browser.
     pub fn beside(&self, url: &str) -> Self {
-        Self::with(Storage { local: self.storage.local.clone(), ..Storage::default() }, url)
+        Self::with(self.storage.for_new_tab(), url)
     }
 
     /// The content of the address bar.
@@ -209,6 +212,8 @@ impl BrowserTab {
     }
 
     fn load(&mut self, load_conditions: LoadConditions) {
+        self.load_count += 1;
+        self.storage.refused.take();
         self.app = App::new(self.entry(), load_conditions, None, Box::new(self.storage.clone()));
         self.serve();
     }

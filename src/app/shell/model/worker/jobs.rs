@@ -17,7 +17,8 @@ use crate::label;
 
 pub fn update_what_if(page: &mut Page, msg: WhatIfMsg, environment: &mut dyn PageEnvironment) {
     let opens_experiment = matches!(msg, WhatIfMsg::Show(Tab::Experiment));
-    let effect = page.runs.session().and_then(|session| page.what_if.update(msg, session, environment));
+    let cluster = page.cluster_for_new_run();
+    let effect = page.runs.session().and_then(|session| page.what_if.update(msg, session, cluster, environment));
     page.apply_all(effect, environment);
     // The tab opens with a result, which shows what its fields are for.
     if opens_experiment && page.what_if.is_experiment_untouched() && !page.violation_search.is_running() {
@@ -34,7 +35,9 @@ pub fn update_violation_search(page: &mut Page, msg: FindViolationMsg, environme
     if matches!(msg, FindViolationMsg::Shrink) {
         page.view_state.show(Overlay::Screen(Screen::WhatIf));
     }
-    if let Some(task) = page.runs.session().and_then(|session| page.violation_search.handle(msg, &session.run())) {
+    let Some(session) = page.runs.session() else { return };
+    let run = if matches!(msg, FindViolationMsg::Shrink) { session.run() } else { page.cluster_for_new_run() };
+    if let Some(task) = page.violation_search.handle(msg, &run) {
         environment.send_worker_task(&task);
     }
 }

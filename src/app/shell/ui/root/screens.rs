@@ -224,7 +224,14 @@ impl Root {
                 let on_search = callbacks.page.reform(PageMsg::FindViolation);
                 (
                     "what-if",
-                    what_if::ui::screen::screen(&page.what_if, &page.violation_search, &context, &send, on_search),
+                    what_if::ui::screen::screen(
+                        &page.what_if,
+                        &page.violation_search,
+                        &context,
+                        &page.cluster_for_new_run(),
+                        &send,
+                        on_search,
+                    ),
                 )
             }
             Screen::PathEnd => {

@@ -18,11 +18,7 @@ use crate::app::stage::run::model::view_state::ViewMsg;
 use crate::app::stage::run::ui::PanelContext;
 use crate::app::stage::saved_runs::model::current::RunsMsg;
 use crate::label;
-use crate::raft::TimerKind;
 use crate::report::narration::summary;
-use crate::report::wording::language;
-use crate::session::Edit;
-use crate::sim::{Command, EventName};
 use std::rc::Rc;
 use unicode_width::UnicodeWidthStr;
 use yew::prelude::*;
@@ -245,15 +241,7 @@ pub fn panel(
     on_why: &Callback<()>,
 ) -> Html {
     let has_buttons = controls.has_narration_buttons;
-    let undo_label = run.fresh_edit().filter(|_| has_buttons).map(|edit| match edit {
-        // *Write* ends with the timer of a KRaft leader's batch.
-        Edit::Act(Command::RunNow { event: EventName::Timer { timer, .. } }) if timer.kind == TimerKind::Linger => {
-            label!("page-undo")
-        }
-        Edit::Act(command) | Edit::Plan(command) => language().undo_label(command).to_owned(),
-        Edit::Name(_) | Edit::Remove(_) | Edit::Other => label!("page-undo"),
-    });
-
+    let undo_label = run.fresh_edit().filter(|_| has_buttons).and_then(|_| run.undo_label());
     let is_at_answer = has_buttons && run.is_at_question_ending();
     let is_protocol_view = run.view_state.is_protocol_view;
     let return_label_id = if run.has_note() { "page-back-to-the-note" } else { "page-back-to-the-question" };

@@ -14,8 +14,7 @@ use crate::lesson::challenge::{Attempt, Tool};
 use crate::lesson::walkthrough::Walkthrough;
 use crate::raft::ReplicaId;
 use crate::report::wording;
-use crate::scenario::Run;
-use crate::session::{Edit, Session};
+use crate::session::Session;
 use crate::sim::Command;
 
 #[derive(Clone, Copy)]
@@ -53,30 +52,6 @@ impl<'a> RunContext<'a> {
     /// The current chapter of the [story](crate::app::stage::story), *Invent Raft*, if that is shown.
     pub(crate) fn story(&self) -> Option<StoryPlace<'a>> {
         self.session.and(self.lesson_player.course())?.story()
-    }
-
-    /// The edit that *Undo* would take back. If the user has rewound the run, that is the last move before this moment.
-    #[must_use]
-    pub fn to_undo(self) -> Option<&'a Edit> {
-        let session = self.session?;
-        if session.is_last_edit_ahead() { session.last_past_act().map(|(edit, _)| edit) } else { session.to_undo() }
-    }
-
-    /// That edit, while nothing has happened since it. Only then does the narration offer *Undo*. An action during
-    /// playback stays fresh until that stops, because the button would otherwise vanish at once.
-    pub(crate) fn fresh_edit(self) -> Option<&'a Edit> {
-        let (session, edit) = self.session.zip(self.to_undo())?;
-        let is_fresh = match edit {
-            Edit::Act(_) => session.past_actions().last().is_some_and(|action| action.step + 1 == session.begun()),
-            _ => session.undo_position() == Some(session.position()) || self.playback.is_after_skip(session.position()),
-        };
-        (is_fresh || self.playback.follows_action).then_some(edit)
-    }
-
-    /// The settings of the current run, without its actions.
-    pub(crate) fn run_at_start(&self) -> Run {
-        let run = self.session.map_or_else(Run::newcomer, |session| session.base().clone());
-        run.at_start(run.seed)
     }
 
     /// The student's attempt at the lesson's [challenge](crate::lesson::challenge::Challenge), while that is unsolved.

@@ -40,6 +40,8 @@ pub enum Effect {
     ShowTasks(ReplicaId),
     /// Opens a link, a file or a saved run, or deletes a saved run.
     Runs(RunsMsg),
+    /// Opens the link to a counterexample or a trial. No later run inherits its settings.
+    OpenExample(String),
     /// Starts a new run.
     Begin(Box<Run>),
     /// Repeats the run with an option the other way round.

@@ -30,4 +30,5 @@ pub mod side_effects;
 pub mod subject_actions;
 pub mod toolbar;
 pub mod toolbar_state;
+mod undo;
 pub mod view_state;

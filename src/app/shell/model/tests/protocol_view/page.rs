@@ -91,7 +91,7 @@ fn delivering_until_idle_completes_an_election_and_is_undone_at_once() {
         time_out(&mut session, 2);
         bulk(&mut session, Bulk::DeliverUntilIdle);
         assert_eq!(session.leader(), Some((ReplicaId(1), 1)));
-        session.undo();
+        session.undo().unwrap();
         assert_eq!(session.position(), 1);
     }
 }

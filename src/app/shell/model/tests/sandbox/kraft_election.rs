@@ -57,7 +57,7 @@ fn the_usual_cluster_elects_a_leader_without_a_rival_and_switches_back_to_the_us
     assert_eq!(names.iter().filter(|name| name.ends_with("timed out")).count(), 1);
 
     sandbox.visit.send(PageMsg::SwitchProtocol(Family::PAPER));
-    assert_eq!(sandbox.visit.page.context().run_at_start(), Run::newcomer().into_new_sandbox());
+    assert_eq!(sandbox.visit.page.cluster_for_new_run(), Run::newcomer().into_new_sandbox());
 }
 
 #[test]

@@ -2,8 +2,9 @@
 
 use super::*;
 use crate::app::stage::saved_runs::model::current::RunsMsg;
-use crate::session::{Condition, Edit, Jump};
+use crate::session::{ActError, BRANCHES_MAX, Condition, Edit, Jump};
 use crate::sim::Command;
+use crate::text::Notice;
 
 #[test]
 fn after_rewinding_undo_goes_back_before_the_visible_move_and_keeps_the_later_ones() {
@@ -66,4 +67,83 @@ fn undo_is_offered_only_directly_after_its_move() {
         sandbox.click("Step");
         assert!(!is_offered(&sandbox));
     }
+}
+
+fn undo_label(sandbox: &Sandbox) -> Option<String> {
+    sandbox.visit.page.context().undo_label()
+}
+
+#[test]
+fn undo_passes_through_an_added_node_and_stays_in_its_run() {
+    let mut sandbox = Sandbox::elected(Family::PAPER);
+    sandbox.click("Write, Deliver all");
+    let raft_run = sandbox.visit.saved();
+    sandbox.visit.send(PageMsg::SwitchProtocol(Family::KAFKA));
+    sandbox.click("Force timeout, 1, Deliver all, Write, Deliver all, Add node");
+    assert_eq!(sandbox.visit.page.context().fresh_edit(), Some(&Edit::AddNode));
+    let whole_run = sandbox.session().run();
+
+    sandbox.click("Undo, Undo, Undo, Undo, Undo");
+    assert_eq!((sandbox.session().actions(), sandbox.sim().replicas()), (&[][..], 5));
+    sandbox.click("Undo");
+    assert_eq!(sandbox.visit.page.notice, Some(Notice::NothingToUndo { has_previous_run: true }));
+    assert_eq!(sandbox.visit.saved()[1..], raft_run);
+
+    (0..5).for_each(|_| _ = sandbox.visit.send(Effect::Branches(BranchMsg::Redo)));
+    assert_eq!(sandbox.session().run(), whole_run);
+}
+
+/// Branch 1 crashes node 1 instead of delivering the write. Branch 0 is on screen, at its end.
+fn with_crash_in_other_branch() -> Sandbox {
+    let mut sandbox = Sandbox::elected(Family::PAPER);
+    sandbox.click("Write");
+    let after_write = sandbox.session().position();
+    sandbox.click("Deliver all");
+    sandbox.go_to(after_write);
+    sandbox.click("Crash, 1");
+    sandbox.visit.send(Effect::Branches(BranchMsg::Switch(0)));
+    sandbox.go_to(sandbox.session().length());
+    sandbox
+}
+
+#[test]
+fn each_branch_undoes_its_own_edits() {
+    let mut sandbox = with_crash_in_other_branch();
+    let crashed_branch = sandbox.visit.branches().remove(1);
+    assert_eq!(undo_label(&sandbox).unwrap(), "Undo the delivery");
+    sandbox.click("Undo, Undo");
+    assert_eq!(sandbox.visit.branches()[1], crashed_branch);
+
+    // Only this branch still has the write, so it stays.
+    sandbox.visit.send(Effect::Branches(BranchMsg::Switch(1)));
+    assert_eq!(undo_label(&sandbox).unwrap(), "Undo the crash");
+    sandbox.click("Undo");
+    let (_, moves_before_crash) = crashed_branch.1.commands.split_last().unwrap();
+    assert_eq!((sandbox.session().branch(), sandbox.session().actions()), (1, moves_before_crash));
+}
+
+#[test]
+fn the_button_names_a_branch_that_it_brings_back() {
+    let mut sandbox = with_crash_in_other_branch();
+    sandbox.visit.send(Effect::Branches(BranchMsg::Name(1, "Crash".into())));
+    assert_eq!(undo_label(&sandbox).unwrap(), "Undo renaming “Crash”");
+    let branches = sandbox.visit.branches();
+    sandbox.visit.send(Effect::Branches(BranchMsg::Remove(1)));
+    assert_eq!(undo_label(&sandbox).unwrap(), "Undo removing “Crash”");
+    sandbox.click("Undo");
+    assert_eq!(sandbox.visit.branches(), branches);
+}
+
+#[test]
+fn undo_brings_back_no_branch_beyond_the_limit() {
+    let mut sandbox = with_crash_in_other_branch();
+    sandbox.visit.send(Effect::Branches(BranchMsg::Remove(1)));
+    let session = sandbox.visit.page.runs.session_mut().unwrap();
+    while session.branches().len() < BRANCHES_MAX {
+        session.seek(0);
+        session.act(Command::Pause { replica: ReplicaId(0) }).unwrap();
+    }
+    session.switch(0);
+    sandbox.click("Undo");
+    assert_eq!(sandbox.visit.page.notice, Some(Notice::Cannot(ActError::TooManyBranches)));
 }

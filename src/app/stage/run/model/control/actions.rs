@@ -53,10 +53,7 @@ impl RunControl<'_> {
         let previous_branch = session.branch();
         let result = match schedule_at_us {
             None => session.act_all(actions),
-            Some(at_us) => schedulable_actions
-                .into_iter()
-                .flatten()
-                .try_for_each(|action| session.schedule(Plan { at_us, command: action })),
+            Some(at_us) => session.schedule_all(at_us, &schedulable_actions.unwrap_or_default()),
         };
         if let Err(error) = result {
             *self.notice = Some(Notice::Cannot(error));

@@ -16,7 +16,7 @@ impl RunControl<'_> {
         self.toolbar.cancel();
         // Only playback without an end (`is_playing`) continues. Playback towards a fixed position must stop, because
         // that position is in the branch that is being left.
-        if !self.playback.is_playing() && matches!(msg, BranchMsg::Undo | BranchMsg::Switch(_)) {
+        if !self.playback.is_playing() && matches!(msg, BranchMsg::Undo | BranchMsg::Redo | BranchMsg::Switch(_)) {
             self.playback.stop();
         }
         let Some(session) = self.runs.session_mut() else { return };
@@ -24,17 +24,20 @@ impl RunControl<'_> {
         match msg {
             // The later moves are out of sight, so they stay, and the run only goes back to before the visible one.
             BranchMsg::Undo if session.is_last_edit_ahead() => {
-                let Some((_, position)) = session.last_past_act() else { return };
+                let Some((_, position)) = session.last_past_act() else { return self.say_nothing_to_undo(environment) };
+                session.undo_with(|session| session.seek(position));
                 return self.update_playback(PlaybackMsg::GoToStep(position), environment);
             }
-            BranchMsg::Undo => {
-                if !session.undo() {
-                    return;
-                }
-            }
-            BranchMsg::Redo => {
-                session.redo();
-            }
+            BranchMsg::Undo => match session.undo() {
+                Ok(true) => {}
+                Ok(false) => return self.say_nothing_to_undo(environment),
+                Err(error) => return *self.notice = Some(Notice::Cannot(error)),
+            },
+            BranchMsg::Redo => match session.redo() {
+                Ok(true) => {}
+                Ok(false) => return *self.notice = Some(Notice::NothingToRedo),
+                Err(error) => return *self.notice = Some(Notice::Cannot(error)),
+            },
             BranchMsg::Switch(id) => {
                 session.switch(id);
                 *self.compared_run = None;
@@ -61,6 +64,11 @@ impl RunControl<'_> {
         // Pause briefly, so that the user sees the result before playback continues.
         self.playback.pause_to_look();
         self.save_run(environment);
+    }
+
+    fn say_nothing_to_undo(&mut self, environment: &dyn PageEnvironment) {
+        let has_previous_run = self.lesson_player.course().is_none() && self.runs.has_back(environment);
+        *self.notice = Some(Notice::NothingToUndo { has_previous_run });
     }
 
     /// Adds `continuation` as a new branch, and plays to its end. It is a copy of this run that has been simulated

@@ -52,7 +52,7 @@ fn legacy_id(link: &str) -> String {
 
 /// Writes one entry. Returns false if the storage refuses.
 fn write_value(id: &str, value: &StoredValue, environment: &mut dyn PageEnvironment) -> bool {
-    serde_json::to_string(value).is_ok_and(|text| environment.set_item(&format!("{RUN_KEY_PREFIX}{id}"), Some(&text)))
+    serde_json::to_string(value).is_ok_and(|text| environment.try_item(&format!("{RUN_KEY_PREFIX}{id}"), Some(&text)))
 }
 
 /// Whether any version has saved a run in this browser, even a blank or an unreadable one.
@@ -149,12 +149,12 @@ impl Entries {
             return false;
         }
         if let Some(now_ms) = environment.date_ms() {
-            environment.set_item(&format!("{DATE_KEY_PREFIX}{id}"), Some(&now_ms.to_string()));
+            environment.try_item(&format!("{DATE_KEY_PREFIX}{id}"), Some(&now_ms.to_string()));
         }
         let displaced_value =
             || StoredValue { sequence: sequence - 1, replaces: None, run: EncodedRun::of_link(&self.mirror_link) };
         if has_mirror && displaced_id.is_none_or(|mirror_id| write_value(&mirror_id, &displaced_value(), environment)) {
-            environment.set_item(LEGACY_RUN_KEY, None);
+            environment.try_item(LEGACY_RUN_KEY, None);
         }
         true
     }
@@ -168,10 +168,10 @@ impl Entries {
         let legacy_links = environment.item(LEGACY_RUNS_KEY).unwrap_or_default();
         let (copies, other_links): (Vec<_>, Vec<_>) =
             legacy_links.lines().partition(|line| legacy_id(line) == entry.id);
-        (!is_mirrored || environment.set_item(LEGACY_RUN_KEY, None))
-            && (copies.is_empty() || environment.set_item(LEGACY_RUNS_KEY, Some(&other_links.join("\n"))))
-            && environment.set_item(&format!("{RUN_KEY_PREFIX}{}", entry.id), None)
+        (!is_mirrored || environment.try_item(LEGACY_RUN_KEY, None))
+            && (copies.is_empty() || environment.try_item(LEGACY_RUNS_KEY, Some(&other_links.join("\n"))))
+            && environment.try_item(&format!("{RUN_KEY_PREFIX}{}", entry.id), None)
             && (saved_ms(&entry.id, environment).is_none()
-                || environment.set_item(&format!("{DATE_KEY_PREFIX}{}", entry.id), None))
+                || environment.try_item(&format!("{DATE_KEY_PREFIX}{}", entry.id), None))
     }
 }

@@ -1,0 +1,214 @@
+//! Undo and redo.
+//!
+//! Each edit belongs to the branch that was current after it, and only that branch can undo it. An entry holds just
+//! the [`Reversal`] of its own edit, so undoing it leaves alone whatever has happened in other branches since.
+
+use super::Session;
+use super::branch::{ActError, BRANCHES_MAX, Branch};
+use crate::sim::Command;
+use std::rc::Rc;
+
+/// How many edits can be undone, over all branches.
+const UNDO_MAX: usize = 50;
+
+/// An edit of a session that can be undone.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Edit {
+    /// A command was applied.
+    Act(Command),
+    /// A node was added.
+    AddNode,
+    /// A command was scheduled, or a scheduled command was cancelled.
+    Plan(Command),
+    /// The branch with this id was renamed.
+    Name(u32),
+    /// The branch with this id and name was removed.
+    Remove(u32, String),
+    /// Any other edit, such as [running until a condition holds](Session::search).
+    Other,
+}
+
+impl Edit {
+    /// Whether it happens at a moment of the run, and takes a step.
+    #[must_use]
+    pub const fn is_move(&self) -> bool {
+        matches!(self, Self::Act(_) | Self::AddNode)
+    }
+}
+
+/// A change that undoes or redoes an edit.
+#[derive(Clone, Debug)]
+pub(super) enum Reversal {
+    /// Gives the current branch this history and moment.
+    Restore(Rc<Branch>),
+    /// Removes the current branch, and returns to its parent at the moment of this earlier state of the parent.
+    Unfork(Rc<Branch>),
+    /// Leaves the current branch in the state `parent`, and continues in `child`.
+    Fork {
+        parent: Rc<Branch>,
+        child: Rc<Branch>,
+    },
+    Rename(u32, String),
+    Insert(Rc<Branch>),
+    Remove(u32),
+}
+
+#[derive(Clone, Debug)]
+pub(super) struct UndoEntry {
+    /// `None` in a redo entry that only leads back from a [stand-in](Session::undo_with).
+    pub(super) edit: Option<Edit>,
+    /// The branch that must be current.
+    branch_id: u32,
+    /// The position at which the edit was made.
+    position: u64,
+    reversal: Reversal,
+}
+
+impl Session {
+    /// Records an edit that was made at `position`, and clears the redo history.
+    pub(super) fn push_undo(&mut self, edit: Edit, position: u64, reversal: Reversal) {
+        self.redo_stack.clear();
+        if self.undo_stack.len() >= UNDO_MAX {
+            self.undo_stack.remove(0);
+        }
+        self.undo_stack.push(UndoEntry { edit: Some(edit), branch_id: self.branch(), position, reversal });
+    }
+
+    /// Whether an entry belongs to the current branch, and the branch that it names still exists.
+    fn applies(&self, entry: &UndoEntry) -> bool {
+        entry.branch_id == self.branch()
+            && match entry.reversal {
+                Reversal::Rename(id, _) | Reversal::Remove(id) => self.header_of(id).is_some(),
+                _ => true,
+            }
+    }
+
+    fn next_index(&self, stack: &[UndoEntry]) -> Option<usize> {
+        stack.iter().rposition(|entry| self.applies(entry))
+    }
+
+    fn next_undo_entry(&self) -> Option<&UndoEntry> {
+        Some(&self.undo_stack[self.next_index(&self.undo_stack)?])
+    }
+
+    /// The edit that can be undone next.
+    #[must_use]
+    pub fn to_undo(&self) -> Option<&Edit> {
+        self.next_undo_entry()?.edit.as_ref()
+    }
+
+    /// The position at which that edit was made.
+    #[must_use]
+    pub fn undo_position(&self) -> Option<u64> {
+        self.next_undo_entry().map(|entry| entry.position)
+    }
+
+    #[must_use]
+    pub fn can_redo(&self) -> bool {
+        self.next_index(&self.redo_stack).is_some()
+    }
+
+    /// Whether the last edit is a move that lies ahead, because the user has rewound the run.
+    #[must_use]
+    pub fn is_last_edit_ahead(&self) -> bool {
+        self.to_undo().is_some_and(Edit::is_move) && self.undo_position() >= Some(self.position())
+    }
+
+    /// The latest move before this moment that can be undone, and the position at which it was made.
+    #[must_use]
+    pub fn last_past_act(&self) -> Option<(&Edit, u64)> {
+        self.undo_stack.iter().rev().filter(|entry| self.applies(entry)).find_map(|entry| {
+            let is_in_past = self.past_actions().binary_search_by_key(&entry.position, |action| action.step).is_ok();
+            Some((entry.edit.as_ref().filter(|edit| is_in_past && edit.is_move())?, entry.position))
+        })
+    }
+
+    /// Adds an undo entry that returns to this moment.
+    pub fn mark_place(&mut self) {
+        self.push_undo(Edit::Other, self.position(), Reversal::Restore(self.current_branch_state()));
+    }
+
+    /// Returns to the [marked place](Self::mark_place), if that is the last edit, and forgets the steps since then.
+    pub fn return_to_marked_place(&mut self) {
+        if self.to_undo() == Some(&Edit::Other) && self.undo() == Ok(true) {
+            self.redo_stack.pop();
+        }
+    }
+
+    /// Undoes the last edit of the current branch. Returns false if there is none.
+    ///
+    /// # Errors
+    /// [`ActError`] if there is no room for a branch that it would bring back. The session is then unchanged.
+    pub fn undo(&mut self) -> Result<bool, ActError> {
+        let Some(index) = self.next_index(&self.undo_stack) else { return Ok(false) };
+        let redo_entry = self.reverse(self.undo_stack[index].clone())?;
+        self.undo_stack.remove(index);
+        self.redo_stack.push(redo_entry);
+        Ok(true)
+    }
+
+    /// Redoes the edit that was undone last in the current branch. Returns false if there is none.
+    ///
+    /// # Errors
+    /// As for [`undo`](Self::undo).
+    pub fn redo(&mut self) -> Result<bool, ActError> {
+        let Some(index) = self.next_index(&self.redo_stack) else { return Ok(false) };
+        let undo_entry = self.reverse(self.redo_stack[index].clone())?;
+        self.redo_stack.remove(index);
+        self.undo_stack.extend(Some(undo_entry).filter(|entry| entry.edit.is_some()));
+        Ok(true)
+    }
+
+    /// Makes a change to the current branch that stands in for an undo, such as going back to before a move. Redo
+    /// reverses it.
+    pub fn undo_with(&mut self, change: impl FnOnce(&mut Self)) {
+        let reversal = Reversal::Restore(self.current_branch_state());
+        self.redo_stack.push(UndoEntry { edit: None, branch_id: self.branch(), position: self.position(), reversal });
+        change(self);
+    }
+
+    /// Applies an entry, and returns the one that leads back.
+    fn reverse(&mut self, entry: UndoEntry) -> Result<UndoEntry, ActError> {
+        let current_state = self.current_branch_state();
+        let adds_branch = matches!(entry.reversal, Reversal::Fork { .. } | Reversal::Insert(_));
+        if adds_branch && self.other_branches.len() + 1 >= BRANCHES_MAX {
+            return Err(ActError::TooManyBranches);
+        }
+        let reversal = match entry.reversal {
+            Reversal::Restore(state) => {
+                self.load_history(&*self.fitted(&state)?);
+                Reversal::Restore(current_state)
+            }
+            Reversal::Unfork(before) => self.unfork(&*self.fitted(&before)?, current_state),
+            Reversal::Fork { parent, child } => {
+                let (parent, child) = (self.fitted(&parent)?, self.fitted(&child)?);
+                self.insert_branch(Rc::new(Branch { header: self.branch_header.clone(), ..Branch::clone(&parent) }));
+                self.load_branch(&child);
+                Reversal::Unfork(current_state)
+            }
+            Reversal::Rename(id, name) => Reversal::Rename(id, self.replace_name(id, name)),
+            Reversal::Insert(branch) => {
+                self.insert_branch(self.fitted(&branch)?);
+                Reversal::Remove(branch.header.id)
+            }
+            Reversal::Remove(id) => Reversal::Insert(self.take_branch(id).expect("the entry applies")),
+        };
+        Ok(UndoEntry { branch_id: self.branch(), reversal, ..entry })
+    }
+
+    /// Takes back the edit that began the current branch. If the parent no longer passes through the moment `before`,
+    /// the current branch is the only one that has the earlier moves. It then stays, and ends at that moment.
+    fn unfork(&mut self, before: &Branch, child: Rc<Branch>) -> Reversal {
+        let parent = self.other_branches.iter().find(|branch| branch.header.id == before.header.id);
+        let Some((parent, moved_parent)) =
+            parent.and_then(|parent| Some((Rc::clone(parent), parent.at_moment_of(before)?)))
+        else {
+            self.load_history(before);
+            self.forget_ahead();
+            return Reversal::Restore(child);
+        };
+        self.take_branch(parent.header.id);
+        self.load_branch(&moved_parent);
+        Reversal::Fork { parent, child }
+    }
+}

@@ -1,0 +1,35 @@
+//! The files as which *Share* downloads a run.
+
+use crate::app::stage::saved_runs::model::store;
+use crate::label;
+use crate::session::Session;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum RunFile {
+    /// The format of a saved run.
+    AllBranches,
+    /// The current branch, which is all that a script can read.
+    Scenario,
+}
+
+impl RunFile {
+    /// The files to offer. The first holds all of the user's work.
+    pub fn offered(session: &Session) -> Vec<Self> {
+        if session.branches().len() > 1 { vec![Self::AllBranches, Self::Scenario] } else { vec![Self::Scenario] }
+    }
+
+    pub fn label(self, session: &Session) -> String {
+        match self {
+            Self::AllBranches => label!("share-all-branches", count = session.branches().len()),
+            Self::Scenario => label!("share-scenario"),
+        }
+    }
+
+    /// The content. There are several files only if a branch is too long for a saved run.
+    pub fn texts(self, session: &Session) -> Vec<String> {
+        match self {
+            Self::AllBranches => store::backup(session),
+            Self::Scenario => vec![session.with_author_note(session.run()).to_json() + "\n"],
+        }
+    }
+}

@@ -1,0 +1,307 @@
+//! What the manual promises, as checks that run after every press. A check that needs further presses, such as *Undo*,
+//! makes them on a copy of the page.
+
+use super::super::Visit;
+use super::super::tab::BrowserTab;
+use super::observation::{Observation, Picture, Shown, Work};
+use super::offers::{Group, PRIVATE_WORD, is_on_stage, note_of};
+use super::visitor::{Entry, Press, Visitor};
+use crate::app::panels::share::model::run_files::RunFile;
+use crate::app::places::lessons::model::message::ListMsg;
+use crate::app::shell::model::app::AppMsg;
+use crate::app::shell::model::message::PageMsg;
+use crate::app::shell::model::shortcuts::Key;
+use crate::app::shell::model::slide::Slide;
+use crate::app::stage::run::model::branch_message::BranchMsg;
+use crate::app::stage::run::model::comparison::branch_name;
+use crate::app::stage::run::model::effect::Effect;
+use crate::app::stage::saved_runs::model::current::RunsMsg;
+use crate::document::input;
+use crate::scenario::Run;
+use crate::session::Session;
+use std::fmt::Debug;
+
+pub struct Step<'a> {
+    pub press: &'a Press,
+    pub group: &'a Group,
+    pub before: &'a Observation,
+    pub after: &'a Observation,
+    /// The browser after the press. What it remembers is still from before.
+    pub visitor: &'a Visitor,
+}
+
+type Verdict = Result<(), String>;
+type Check = (&'static str, fn(&Step<'_>) -> Verdict);
+
+macro_rules! named {
+    ($($check:ident),* $(,)?) => { &[$((stringify!($check), $check)),*] };
+}
+
+pub const CHECKS: &[Check] = named![
+    only_the_run_on_screen_changes,
+    only_the_branch_on_screen_changes,
+    undo_changes_only_what_it_names,
+    undo_says_if_there_is_nothing_to_undo,
+    redo_reverses_undo,
+    undoing_a_move_gives_the_picture_before_it,
+    the_first_download_has_every_branch,
+    a_run_is_saved_or_leaving_asks,
+    unsaved_runs_stay_in_the_tab,
+    unsaved_progress_makes_leaving_ask,
+    a_reload_gives_back_the_run,
+    the_history_gives_back_each_run,
+    a_bookmark_opens_its_moment,
+    returning_stores_no_copy,
+    a_button_has_an_effect_or_gives_a_reason,
+    a_run_shares_only_its_own_note,
+    nothing_of_a_log_leaves_the_tab,
+];
+
+fn require(holds: bool, detail: impl FnOnce() -> String) -> Verdict {
+    holds.ok_or_else(detail)
+}
+
+fn require_equal<T: PartialEq + Debug>(expected: &T, actual: &T) -> Verdict {
+    require(expected == actual, || format!("expected {expected:?}\n  but got {actual:?}"))
+}
+
+impl Step<'_> {
+    const fn tab(&self) -> &BrowserTab {
+        self.visitor.browser_tab()
+    }
+
+    fn session(&self) -> Option<&Session> {
+        self.visitor.page().session()
+    }
+
+    fn keeps_run(&self) -> bool {
+        self.before.run_identity == self.after.run_identity
+    }
+
+    fn effect(&self) -> Option<&Effect> {
+        if let Some(AppMsg::Page(PageMsg::Effect(effect))) = self.press.message() { Some(effect) } else { None }
+    }
+
+    fn is_undo_or_redo(&self) -> bool {
+        matches!(self.effect(), Some(Effect::Branches(BranchMsg::Undo | BranchMsg::Redo)))
+            || matches!(self.press.message(), Some(AppMsg::Key(Key::UndoOrRedo(..))))
+    }
+
+    /// A copy of the page after *Undo*, if the user can press that.
+    fn undone(&self) -> Option<Visit> {
+        let page = self.visitor.page();
+        let mut copy = is_on_stage(page).then(|| Visit { page: page.clone(), browser: self.tab().storage.copy() })?;
+        copy.page.notice = None;
+        copy.send(Effect::Branches(BranchMsg::Undo));
+        Some(copy)
+    }
+}
+
+fn only_the_run_on_screen_changes(step: &Step<'_>) -> Verdict {
+    let Step { before, after, .. } = step;
+    let deleted_id = match step.press.message() {
+        Some(AppMsg::Lessons(ListMsg::SavedRuns(RunsMsg::DeleteSaved(id)))) => Some(id),
+        _ => None,
+    };
+    // A press that leaves a run, or returns to one, also saves edits that the storage had refused.
+    let may_edit = step.keeps_run() || matches!(step.press, Press::LateReload(_));
+    let is_edited = |id| may_edit && before.saved_id.as_ref() == Some(id);
+    let is_caught_up = |id| step.visitor.tab.unsaved_work.iter().any(|work| after.saved_runs.get(id) == Some(work));
+    let is_emptied = |id| before.saved_id.as_ref() == Some(id) && step.is_undo_or_redo();
+    for (id, work) in before.saved_runs.iter().filter(|(id, work)| Some(*id) != deleted_id && work.has_edits()) {
+        require(after.saved_runs.contains_key(id) || is_emptied(id), || format!("run {id} is gone"))?;
+        if !is_edited(id) && !is_caught_up(id) && !matches!(step.press, Press::SwitchTab) {
+            require_equal(&Some(work), &after.saved_runs.get(id))?;
+        }
+    }
+    Ok(())
+}
+
+/// [`undo_changes_only_what_it_names`] and [`redo_reverses_undo`] cover those two presses.
+fn only_the_branch_on_screen_changes(step: &Step<'_>) -> Verdict {
+    let (Some(before), Some(after), Some(picture)) = (&step.before.work, &step.after.work, &step.before.picture) else {
+        return Ok(());
+    };
+    if !step.keeps_run() || step.is_undo_or_redo() {
+        return Ok(());
+    }
+    let named_id = match step.effect() {
+        Some(Effect::Branches(BranchMsg::Name(id, _) | BranchMsg::Remove(id))) => Some(*id),
+        _ => None,
+    };
+    for (&id, branch) in before.branches.iter().filter(|(id, _)| Some(**id) != named_id) {
+        require(after.branches.contains_key(&id), || format!("branch {id} is gone"))?;
+        if id != picture.branch {
+            require_equal(branch, &after.branches[&id])?;
+        }
+    }
+    Ok(())
+}
+
+fn undo_changes_only_what_it_names(step: &Step<'_>) -> Verdict {
+    let Some((copy, session)) = step.undone().zip(step.session()) else { return Ok(()) };
+    let page = step.visitor.page();
+    require(copy.page.runs.generation() == page.runs.generation(), || "another run has opened".into())?;
+    let (before, after) = (Work::of(session), Work::of(copy.session()));
+    let label = page.context().undo_label().unwrap_or_default();
+    for &id in before.branches.keys().chain(after.branches.keys()).filter(|&&id| id != session.branch()) {
+        let is_named = [session, copy.session()].into_iter().any(|session| label.contains(&branch_name(session, id)));
+        let is_unchanged = before.branches.get(&id) == after.branches.get(&id);
+        require(is_unchanged || is_named, || format!("{label:?} changes branch {id}, which is not on screen"))?;
+    }
+    Ok(())
+}
+
+fn undo_says_if_there_is_nothing_to_undo(step: &Step<'_>) -> Verdict {
+    let Some((copy, session)) = step.undone().zip(step.session()) else { return Ok(()) };
+    let has_effect = copy.session().save_branches() != session.save_branches()
+        || step.visitor.page().context().to_undo().is_some() && copy.session().can_redo()
+        || copy.page.playback.is_active() != step.visitor.page().playback.is_active();
+    require(has_effect || copy.page.notice.is_some(), || "Undo is silent".into())
+}
+
+fn redo_reverses_undo(step: &Step<'_>) -> Verdict {
+    let Some((mut copy, session)) = step.undone().zip(step.session()) else { return Ok(()) };
+    if copy.session().save_branches() == session.save_branches() {
+        return Ok(());
+    }
+    copy.send(Effect::Branches(BranchMsg::Redo));
+    require_equal(&session.save_branches(), &copy.session().save_branches())
+}
+
+fn undoing_a_move_gives_the_picture_before_it(step: &Step<'_>) -> Verdict {
+    let is_move = step.group.has_moves && step.keeps_run() && step.before.work != step.after.work;
+    let Some(copy) = step.undone().filter(|_| is_move && step.before.shown.is_some()) else { return Ok(()) };
+    require_equal(&step.before.picture, &Some(Picture::of(copy.session())))?;
+    require_equal(&step.before.work, &Some(Work::of(copy.session())))
+}
+
+fn the_first_download_has_every_branch(step: &Step<'_>) -> Verdict {
+    let Some(session) = step.session() else { return Ok(()) };
+    let texts = RunFile::offered(session)[0].texts(session);
+    let downloaded = Work::of_branches(&input::branches(&texts[0]).map_err(|error| format!("{error:?}"))?);
+    let moves_of = |work: &Work| Vec::from_iter(work.branches.values().map(|branch| branch.moves.clone()));
+    require_equal(&moves_of(&Work::of(session)), &moves_of(&downloaded))
+}
+
+fn a_run_is_saved_or_leaving_asks(step: &Step<'_>) -> Verdict {
+    let after = step.after;
+    let Some(work) = after.work.as_ref().filter(|work| after.is_own && work.has_edits()) else { return Ok(()) };
+    // Another tab may have edited or deleted the saved copy. This one makes its own when it is next edited.
+    let is_edited = step.keeps_run() && step.before.work != after.work && !matches!(step.press, Press::Watch(_));
+    let must_be_saved = is_edited || step.visitor.is_undisturbed && !matches!(step.press, Press::Watch(_));
+    let is_saved = after.saved_runs.values().any(|saved| saved == work);
+    require(is_saved || after.asks_before_leaving || !must_be_saved, || format!("{work:?}"))
+}
+
+fn unsaved_runs_stay_in_the_tab(step: &Step<'_>) -> Verdict {
+    let is_being_edited = |work: &Work| step.keeps_run() && step.before.work.as_ref() == Some(work);
+    for work in step.visitor.tab.unsaved_work.iter().filter(|work| !is_being_edited(work)) {
+        let is_in_tab = step.visitor.page().runs.unsaved().any(|session| Work::of(session) == *work);
+        let is_saved = step.after.saved_runs.values().any(|saved| saved == work);
+        require(is_saved || is_in_tab && step.after.asks_before_leaving, || format!("{work:?}"))?;
+    }
+    Ok(())
+}
+
+fn unsaved_progress_makes_leaving_ask(step: &Step<'_>) -> Verdict {
+    let prefixes = ["lesson.", "attempt.", "practice.", "assignment-answer.", "assignment-results.", "log-patterns."];
+    let refused_keys = step.tab().storage.refused_keys();
+    let unsaved_key = refused_keys.iter().find(|key| prefixes.iter().any(|prefix| key.starts_with(prefix)));
+    require(unsaved_key.is_none() || step.after.asks_before_leaving, || format!("{unsaved_key:?}"))
+}
+
+fn a_reload_gives_back_the_run(step: &Step<'_>) -> Verdict {
+    let expected = match step.press {
+        Press::Reload | Press::LeaveAndReturn => &step.before.shown,
+        Press::LateReload(_) => &step.visitor.shown_at_unload,
+        _ => &None,
+    };
+    let Some(expected) = expected.as_ref().filter(|_| step.visitor.is_undisturbed) else { return Ok(()) };
+    // A received run that has reached the very moment of a saved one is recognised, and gains its branches.
+    let gained = |shown: Shown| if expected.branch_count == 1 { Shown { branch_count: 1, ..shown } } else { shown };
+    require_equal(&Some(expected.clone()), &step.after.shown.clone().map(gained))
+}
+
+fn the_history_gives_back_each_run(step: &Step<'_>) -> Verdict {
+    let (&Press::GoToEntry(index), true) = (step.press, step.visitor.is_undisturbed) else { return Ok(()) };
+    let page = step.visitor.page();
+    let shown = page.session().map(|session| Shown::of_session(session, page.runs.election().is_some()));
+    match &step.visitor.tab.entries[index] {
+        Entry::OwnRun(id) if step.after.saved_runs.contains_key(id) => {
+            require_equal(&step.visitor.own_runs.get(id), &shown.as_ref())
+        }
+        Entry::Election(election) => require_equal(&Some(election), &shown.as_ref()),
+        Entry::Unedited => require(page.runs.election().is_none(), || "an election has opened".into()),
+        Entry::OwnRun(_) | Entry::Other => Ok(()),
+    }
+}
+
+fn a_bookmark_opens_its_moment(step: &Step<'_>) -> Verdict {
+    let moment_of = |shown: Option<Shown>| shown.map(|shown| (shown.is_election, shown.moment));
+    let (expected, actual) = match step.press {
+        Press::Bookmark if !step.visitor.page().is_moving() => {
+            let other_tab = BrowserTab::with(step.tab().storage.copy().for_new_tab(), step.tab().address());
+            (step.after.shown.clone(), Shown::of(other_tab.page()))
+        }
+        &Press::OpenBookmark(index) => (step.visitor.bookmarks[index].1.clone(), step.after.shown.clone()),
+        _ => return Ok(()),
+    };
+    if expected.is_none() { Ok(()) } else { require_equal(&moment_of(expected), &moment_of(actual)) }
+}
+
+fn returning_stores_no_copy(step: &Step<'_>) -> Verdict {
+    let is_in_election =
+        [step.before, step.after].iter().all(|seen| seen.shown.as_ref().is_some_and(|run| run.is_election));
+    let only_moves_about = is_in_election
+        || matches!(
+            step.press,
+            Press::Reload
+                | Press::LeaveAndReturn
+                | Press::GoToEntry(_)
+                | Press::OpenBookmark(_)
+                | Press::Send(AppMsg::Go(_) | AppMsg::FollowLink(_))
+        );
+    let edited_ids = |seen: &'_ Observation| {
+        Vec::from_iter(seen.saved_runs.iter().filter(|(_, work)| work.has_edits()).map(|(id, _)| id.clone()))
+    };
+    if only_moves_about && step.visitor.is_undisturbed {
+        require_equal(&edited_ids(step.before), &edited_ids(step.after))?;
+    }
+    Ok(())
+}
+
+fn a_button_has_an_effect_or_gives_a_reason(step: &Step<'_>) -> Verdict {
+    let Step { before, after, .. } = step;
+    let has_effect = !step.keeps_run()
+        || (&before.work, &before.picture, &before.appearance) != (&after.work, &after.picture, &after.appearance);
+    let page = step.visitor.page();
+    let gives_reason = page.notice.is_some() || page.context().toolbar_hint().is_some();
+    require(!step.group.has_buttons || has_effect || gives_reason, || "nothing has changed".into())
+}
+
+fn run_in(url: &str) -> Option<Run> {
+    Run::from_link(url.rsplit('#').next()?).ok()?
+}
+
+fn a_run_shares_only_its_own_note(step: &Step<'_>) -> Verdict {
+    let Some(session) = step.session().filter(|_| step.after.shown.is_some()) else { return Ok(()) };
+    let own_note = note_of(session.base());
+    let file = session.with_author_note(session.run());
+    for run in [run_in(&step.tab().shared()), run_in(step.tab().address()), Some(file)].into_iter().flatten() {
+        let is_foreign = |text: &str| text.starts_with("Note for") && text != note_of(&run);
+        require(!run.chapters.iter().any(|chapter| is_foreign(&chapter.text)), || format!("{:?}", run.chapters))?;
+    }
+    let shared_run = run_in(&step.tab().shared()).filter(|_| session.author_note().is_some());
+    require(shared_run.is_none_or(|run| run.chapters.len() == 1), || "the note is missing".into())?;
+    let picture_text = format!("{:?}", Slide::of(step.visitor.page()).map(|slide| slide.text));
+    require(!picture_text.replace(&own_note, "").contains("Note for"), || picture_text)
+}
+
+fn nothing_of_a_log_leaves_the_tab(step: &Step<'_>) -> Verdict {
+    let slide = step.session().and_then(|_| Slide::of(step.visitor.page()));
+    let picture = slide.map(|slide| format!("{:?} {:?} {:?}", slide.text, slide.scene, slide.table));
+    let run = step.session().map(Session::run);
+    let leaving = format!("{run:?} {picture:?} {} {:?}", step.tab().address(), step.tab().storage.local);
+    require(!leaving.contains(PRIVATE_WORD), || leaving)
+}

@@ -545,7 +545,7 @@ fn what_if(visitor: &Visitor) -> Vec<Press> {
         return vec![Press::AwaitWorker];
     }
     let what_if = &page.what_if;
-    let mut messages = Vec::from([Tab::Rule, Tab::Experiment, Tab::Search].map(|tab| WhatIfMsg::Show(tab)));
+    let mut messages = Vec::from([Tab::Rule, Tab::Experiment, Tab::Search].map(WhatIfMsg::Show));
     let mut others = Vec::new();
     match (what_if.tab, &what_if.finding) {
         (Tab::Rule, Some(Finding::Counterexample(counterexample))) => {
@@ -560,7 +560,7 @@ fn what_if(visitor: &Visitor) -> Vec<Press> {
             messages.extend(has_results.then_some(WhatIfMsg::OpenTrial { setting_index: 0, trial_number: 1 }));
         }
         (Tab::Search, _) => {
-            others.extend([FindViolationMsg::Start(1, 0.0), FindViolationMsg::Stop].map(PageMsg::FindViolation))
+            others.extend([FindViolationMsg::Start(1, 0.0), FindViolationMsg::Stop].map(PageMsg::FindViolation));
         }
     }
     send_all(messages.into_iter().map(PageMsg::WhatIf).chain(others))

@@ -44,7 +44,8 @@ test("quorum sizes are safe exactly if they intersect", async (t) => {
   await whatIf(page, "Experiment");
   await page.getByLabel(/^Trials/).fill("10");
   await button(page, "Run the experiment").click();
-  assert.doesNotMatch(await page.getByText(/^Unless a setting differs: Raft; 4 nodes/).textContent(), /to elect/);
+  // The experiment has neither the four nodes nor the quorum sizes of the counterexample.
+  assert.doesNotMatch(await page.getByText(/^Unless a setting differs: Raft; 5 nodes/).textContent(), /to elect/);
 });
 
 test("a variant is chosen at its rule, and the changed run lists the changed rule", async (t) => {

@@ -12,7 +12,7 @@
 
 use super::Session;
 use super::branch::{ActError, BRANCHES_MAX, Branch, BranchHeader, BranchView, Fork, NAME_BYTES_MAX};
-use super::undo::{Edit, Reversal};
+use super::edit::{Edit, Reversal};
 use crate::scenario::{AT_US_MAX, COMMANDS_MAX, Code, InputError, POSITION_MAX, validate_command};
 use crate::sim::{Command, History, Placed, Plan};
 use std::rc::Rc;

@@ -13,7 +13,7 @@
 //! | `opening` | Replaying a stored run incrementally |
 //! | `before_1_0` | Migrating a run of the preview release |
 //! | `branches` | Editing the past, and switching branches |
-//! | `undo` | Undo and redo |
+//! | `edit`, `undo` | Undo and redo |
 //! | `saved` | Branches as runs, for storage |
 //! | `note` | The note or question that the user adds to a shared run |
 //! | `driver` | Steering a run from code |
@@ -34,6 +34,7 @@ mod condition;
 mod demonstration;
 mod driver;
 mod dry_run;
+mod edit;
 mod lost_heartbeat;
 mod milestone_cache;
 mod milestones;
@@ -52,12 +53,12 @@ pub use condition::Condition;
 pub use demonstration::Demonstration;
 pub(crate) use driver::{Budget, Driver};
 pub(crate) use dry_run::{DryRun, just_elected};
+pub use edit::Edit;
 pub use lost_heartbeat::{HeartbeatObstacle, LostHeartbeat};
 pub use note::{AuthorNote, NOTE_CHARS_MAX};
 pub use opening::{Difference, Opening};
 pub use saved::SavedBranch;
 pub(crate) use twins::{Twin, TwinKey};
-pub use undo::Edit;
 pub use until::{Jump, Search};
 
 use crate::executor::NEVER;
@@ -68,10 +69,10 @@ use crate::sim::{
     TraceEventKind,
 };
 use branch::Branch;
+use edit::UndoEntry;
 use recent::RecentTraces;
 use std::rc::Rc;
 use std::sync::Arc;
-use undo::UndoEntry;
 
 /// The maximum number of steps that [`Session::elect`] waits for an election.
 const ELECTION_STEPS_MAX: u32 = 2_000;

@@ -5,64 +5,11 @@
 
 use super::Session;
 use super::branch::{ActError, BRANCHES_MAX, Branch};
-use crate::sim::Command;
+use super::edit::{Edit, Reversal, UndoEntry};
 use std::rc::Rc;
 
 /// How many edits can be undone, over all branches.
 const UNDO_MAX: usize = 50;
-
-/// An edit of a session that can be undone.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Edit {
-    /// A command was applied.
-    Act(Command),
-    /// A node was added.
-    AddNode,
-    /// A command was scheduled, or a scheduled command was cancelled.
-    Plan(Command),
-    /// The branch with this id was renamed.
-    Name(u32),
-    /// The branch with this id and name was removed.
-    Remove(u32, String),
-    /// Any other edit, such as [running until a condition holds](Session::search).
-    Other,
-}
-
-impl Edit {
-    /// Whether it happens at a moment of the run, and takes a step.
-    #[must_use]
-    pub const fn is_move(&self) -> bool {
-        matches!(self, Self::Act(_) | Self::AddNode)
-    }
-}
-
-/// A change that undoes or redoes an edit.
-#[derive(Clone, Debug)]
-pub(super) enum Reversal {
-    /// Gives the current branch this history and moment.
-    Restore(Rc<Branch>),
-    /// Removes the current branch, and returns to its parent at the moment of this earlier state of the parent.
-    Unfork(Rc<Branch>),
-    /// Leaves the current branch in the state `parent`, and continues in `child`.
-    Fork {
-        parent: Rc<Branch>,
-        child: Rc<Branch>,
-    },
-    Rename(u32, String),
-    Insert(Rc<Branch>),
-    Remove(u32),
-}
-
-#[derive(Clone, Debug)]
-pub(super) struct UndoEntry {
-    /// `None` in a redo entry that only leads back from a [stand-in](Session::undo_with).
-    pub(super) edit: Option<Edit>,
-    /// The branch that must be current.
-    branch_id: u32,
-    /// The position at which the edit was made.
-    position: u64,
-    reversal: Reversal,
-}
 
 impl Session {
     /// Records an edit that was made at `position`, and clears the redo history.

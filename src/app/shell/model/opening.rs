@@ -88,6 +88,22 @@ impl Page {
         }
     }
 
+    /// The cluster from which anything new starts. It has the protocol of the run on the stage.
+    pub(crate) fn cluster_for_new_run(&self) -> Run {
+        let Some(session) = self.session() else { return Run::newcomer() };
+        let sandbox_session =
+            if self.lesson_player.lesson().is_some() { self.runs.own_session() } else { Some(session) };
+        self.examples.cluster_after(sandbox_session.map(Session::base), session.base().protocol.family())
+    }
+
+    pub(super) fn open_example(&mut self, link: String, environment: &mut dyn PageEnvironment) {
+        if let Ok(Some(example)) = Run::from_link(&link) {
+            let own_cluster = self.cluster_for_new_run();
+            self.examples.add(&example, &own_cluster, environment);
+        }
+        self.open(RunsMsg::OpenText(link), environment);
+    }
+
     pub(crate) fn begin_run(&mut self, run: Run, environment: &mut dyn PageEnvironment) {
         let (generation_before, task_session) = (self.runs.generation(), self.runs.task_attempt().cloned());
         self.notice = Some(self.runs.start(run, environment));

@@ -1,7 +1,6 @@
 //! [`Page`], the state of the simulator. Features read its shared part through [`Page::context`], and the shell changes
 //! that part through [`Page::control`].
 
-use super::examples::OpenedExamples;
 use super::places::{Navigation, PanelState};
 use super::table_plan::TablePlan;
 use crate::app::common::model::environment::PageEnvironment;
@@ -33,6 +32,7 @@ use crate::app::stage::run::model::protocol_view::ProtocolView;
 use crate::app::stage::run::model::toolbar::Toolbar;
 use crate::app::stage::run::model::view_state::ViewState;
 use crate::app::stage::saved_runs::model::current::Runs;
+use crate::app::stage::saved_runs::model::examples::OpenedExamples;
 use crate::app::stage::steps::view::moves::NamedMoves;
 use crate::app::stage::steps::view::shown::ShownSteps;
 use crate::app::stage::viewpoint::model::NodeViews;

@@ -46,14 +46,14 @@ struct Walk {
 impl Walk {
     fn new() -> Self {
         let visitor = Visitor::new();
-        Self { observation: Observation::of(&visitor), visitor, presses: Vec::new() }
+        Self { observation: visitor.observe(), visitor, presses: Vec::new() }
     }
 
     fn press(&mut self, group: &Group, press: &Press) -> Result<(), Failure> {
         self.presses.push((group.name, press.description()));
         let press_and_check = AssertUnwindSafe(|| {
             self.visitor.perform(press);
-            let after = Observation::of(&self.visitor);
+            let after = self.visitor.observe();
             let step = Step { press, group, before: &self.observation, after: &after, visitor: &self.visitor };
             for (check, holds) in CHECKS {
                 holds(&step).map_err(|detail| Failure { check, detail })?;

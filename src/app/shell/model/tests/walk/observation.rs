@@ -1,6 +1,6 @@
 //! What the checks can see of the page and its storage at one moment.
 
-use super::visitor::Visitor;
+use super::super::tab::BrowserTab;
 use crate::app::shell::model::page::Page;
 use crate::app::stage::cluster::view::scene::scene;
 use crate::app::stage::saved_runs::model::store;
@@ -104,8 +104,8 @@ pub struct Observation {
     pub appearance: String,
 }
 
-fn appearance(visitor: &Visitor) -> String {
-    let page = visitor.page();
+fn appearance(tab: &BrowserTab) -> String {
+    let page = tab.page();
     let stage = (&page.view_state, &page.protocol_view, &page.toolbar.tool(), page.toolbar.picked_nodes());
     let messages = (
         &page.notice,
@@ -118,17 +118,17 @@ fn appearance(visitor: &Visitor) -> String {
     let playback =
         (page.playback.is_active(), page.playback.round().is_some(), page.playback.pace(), page.schedule_at_us);
     let comparison = page.compared_run.as_ref().map(|compared_run| compared_run.target());
-    format!("{:?}", (visitor.browser_tab().url(), page.current_place(), stage, messages, card, playback, comparison))
+    format!("{:?}", (tab.url(), page.current_place(), stage, messages, card, playback, comparison))
 }
 
 impl Observation {
-    pub fn of(visitor: &Visitor) -> Self {
-        let (tab, page) = (visitor.browser_tab(), visitor.page());
+    pub fn of(tab: &BrowserTab, tab_switch_count: usize) -> Self {
+        let page = tab.page();
         let saved_work = |id: &str| Work::of_branches(&store::load(id, &tab.storage).unwrap().0.branches().unwrap());
         let saved_runs: BTreeMap<_, _> =
             store::list(&tab.storage).into_iter().map(|run| (run.id.clone(), saved_work(&run.id))).collect();
         Self {
-            run_identity: (visitor.tab_switch_count, tab.load_count, page.runs.generation().0),
+            run_identity: (tab_switch_count, tab.load_count, page.runs.generation().0),
             work: page.runs.session().map(Work::of),
             picture: page.runs.session().map(Picture::of),
             shown: Shown::of(page),
@@ -136,7 +136,7 @@ impl Observation {
             saved_id: page.runs.id().filter(|id| saved_runs.contains_key(*id)).map(str::to_owned),
             saved_runs,
             asks_before_leaving: tab.app.has_unsaved_work(),
-            appearance: appearance(visitor),
+            appearance: appearance(tab),
         }
     }
 }

@@ -89,7 +89,7 @@ pub struct Visitor {
     pub own_runs: BTreeMap<String, Shown>,
     /// What the tab showed when it last reloaded during a press.
     pub shown_at_unload: Option<Shown>,
-    pub tab_switch_count: usize,
+    tab_switch_count: usize,
     /// Whether the storage has worked so far, and only one tab has used it.
     pub is_undisturbed: bool,
     pub is_new: bool,
@@ -119,6 +119,10 @@ impl Visitor {
 
     pub fn page(&self) -> &Page {
         self.browser_tab().page()
+    }
+
+    pub fn observe(&self) -> Observation {
+        Observation::of(self.browser_tab(), self.tab_switch_count)
     }
 
     pub fn perform(&mut self, press: &Press) {

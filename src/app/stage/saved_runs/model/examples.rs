@@ -4,11 +4,10 @@
 //! counterexample, a trial of an experiment, or the run of a lesson. Those settings suit only their script, as a timeout
 //! of an hour does, so the user's own cluster takes their place.
 
-use super::page::Page;
 use crate::app::common::model::checksum::checksum;
 use crate::app::common::model::environment::PageEnvironment;
 use crate::app::common::view::options::{switched_sandbox, usual_sandbox};
-use crate::app::stage::saved_runs::model::current::RunsMsg;
+use crate::raft::Family;
 use crate::report::counterexample::counterexample_link;
 use crate::scenario::Run;
 
@@ -26,7 +25,7 @@ impl OpenedExamples {
         Self(environment.item(EXAMPLES_KEY).and_then(|json| serde_json::from_str(&json).ok()).unwrap_or_default())
     }
 
-    fn add(&mut self, example: &Run, own_cluster: &Run, environment: &mut dyn PageEnvironment) {
+    pub fn add(&mut self, example: &Run, own_cluster: &Run, environment: &mut dyn PageEnvironment) {
         // The list of another tab may be newer, and this one may have what the storage refused.
         let stored_examples = Self::load(environment).0;
         self.0.retain(|known| !stored_examples.contains(known));
@@ -41,6 +40,21 @@ impl OpenedExamples {
         let (_, link) = self.0.iter().rfind(|(fingerprint, _)| *fingerprint == wanted)?;
         Run::from_link(link).ok()?
     }
+
+    /// The settings of a run, or those that take their place if it is an example.
+    fn own_settings(&self, run: &Run) -> Run {
+        match self.cluster_before(run) {
+            Some(own_cluster) => own_cluster,
+            None if is_built_in_counterexample(run) => usual_sandbox(run.protocol.family()),
+            None => run.at_start(run.seed),
+        }
+    }
+
+    /// The cluster for a new run of this protocol, after the sandbox has shown `sandbox_run`.
+    pub fn cluster_after(&self, sandbox_run: Option<&Run>, family: Family) -> Run {
+        let cluster = sandbox_run.map_or_else(|| usual_sandbox(family), |run| self.own_settings(run));
+        if cluster.protocol.family() == family { cluster } else { switched_sandbox(&cluster) }
+    }
 }
 
 /// Identifies a run by the settings that no edit changes.
@@ -54,35 +68,4 @@ fn fingerprint(run: &Run) -> u32 {
 fn is_built_in_counterexample(run: &Run) -> bool {
     let built_in = |change| Run::from_link(counterexample_link(run.protocol.family(), change)).ok()?;
     run.protocol.changes().into_iter().filter_map(built_in).any(|example| fingerprint(&example) == fingerprint(run))
-}
-
-impl Page {
-    /// The settings of a run, or those that take their place if it is an example.
-    fn own_settings(&self, run: &Run) -> Run {
-        match self.examples.cluster_before(run) {
-            Some(own_cluster) => own_cluster,
-            None if is_built_in_counterexample(run) => usual_sandbox(run.protocol.family()),
-            None => run.at_start(run.seed),
-        }
-    }
-
-    /// The cluster from which anything new starts. It has the protocol of the run on the stage.
-    pub(crate) fn cluster_for_new_run(&self) -> Run {
-        let Some(run) = self.session().map(|session| session.base()) else { return Run::newcomer() };
-        let family = run.protocol.family();
-        let cluster = match self.runs.own_session() {
-            _ if self.lesson_player.lesson().is_none() => self.own_settings(run),
-            Some(own_session) => self.own_settings(own_session.base()),
-            None => usual_sandbox(family),
-        };
-        if cluster.protocol.family() == family { cluster } else { switched_sandbox(&cluster) }
-    }
-
-    pub(super) fn open_example(&mut self, link: String, environment: &mut dyn PageEnvironment) {
-        if let Ok(Some(example)) = Run::from_link(&link) {
-            let own_cluster = self.cluster_for_new_run();
-            self.examples.add(&example, &own_cluster, environment);
-        }
-        self.open(RunsMsg::OpenText(link), environment);
-    }
 }

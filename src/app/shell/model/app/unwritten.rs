@@ -41,6 +41,8 @@ struct Unwritten {
 }
 
 fn fingerprint(entry: &Entry) -> u32 {
+    // An entry that comes back from the browser has been parsed, which can change the order of its parameters.
+    let entry = Entry::parse(&entry.address.to_url(""), entry.state_json().as_deref());
     checksum(&(entry.address.to_url("") + &entry.state_json().unwrap_or_default()))
 }
 

@@ -213,7 +213,7 @@ fn unsaved_progress_makes_leaving_ask(step: &Step<'_>) -> Verdict {
 
 fn a_reload_gives_back_the_run(step: &Step<'_>) -> Verdict {
     let expected = match step.press {
-        Press::Reload | Press::LeaveAndReturn => &step.before.shown,
+        Press::Reload | Press::LeaveAndReturn => &step.before.shown_after_reload,
         Press::LateReload(_) => &step.visitor.shown_at_unload,
         _ => &None,
     };
@@ -240,9 +240,9 @@ fn the_history_gives_back_each_run(step: &Step<'_>) -> Verdict {
 fn a_bookmark_opens_its_moment(step: &Step<'_>) -> Verdict {
     let moment_of = |shown: Option<Shown>| shown.map(|shown| (shown.is_election, shown.moment));
     let (expected, actual) = match step.press {
-        Press::Bookmark if !step.visitor.page().is_moving() => {
+        Press::Bookmark => {
             let other_tab = BrowserTab::with(step.tab().storage.copy().for_new_tab(), step.tab().address());
-            (step.after.shown.clone(), Shown::of(other_tab.page()))
+            (Shown::in_address(step.visitor.page()), Shown::of(other_tab.page()))
         }
         &Press::OpenBookmark(index) => (step.visitor.bookmarks[index].1.clone(), step.after.shown.clone()),
         _ => return Ok(()),

@@ -146,6 +146,11 @@ fn no_sequence_of_presses_breaks_a_promise() {
 }
 
 #[test]
-fn a_printed_list_of_presses_can_be_repeated() {
-    assert_holds(&[("playback", "Playback(Step { is_event: false })"), ("browser", "Reload")]);
+fn a_late_reload_recognises_an_address_with_several_parameters() {
+    assert_holds(&[
+        ("playback", "Playback(Step { is_event: false })"),
+        ("other run", "ToggleOption(CheckQuorum)"),
+        ("select", "View(Select(Some(Node(ReplicaId(0)))))"),
+        ("browser", "LateReload(Page(Effect(Playback(Step { is_event: true }))))"),
+    ]);
 }

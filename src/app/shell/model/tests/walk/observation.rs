@@ -66,6 +66,18 @@ impl Shown {
         Some(Self::of_session(page.session().filter(|_| is_uncovered && is_plain_run)?, is_election))
     }
 
+    /// The same, if the address holds it. That does not follow playback, and keeps the moment that a link has shared
+    /// until the reader has watched up to it.
+    pub fn in_address(page: &Page) -> Option<Self> {
+        Self::of(page).filter(|_| !page.playback.is_active() && page.playback.watched_moment().is_none())
+    }
+
+    /// The same, if a reload has to show it again. The reader of a shared question or moment returns to that.
+    pub fn after_reload(page: &Page) -> Option<Self> {
+        let is_reading = page.runs.is_guest() && page.context().asked_question().is_some();
+        Self::of(page).filter(|_| !is_reading && page.playback.watched_moment().is_none())
+    }
+
     pub fn of_session(session: &Session, is_election: bool) -> Self {
         let branch_count = if is_election { 1 } else { session.branches().len() };
         Self { is_election, moment: Run { chapters: Vec::new(), ..session.run() }.to_link(), branch_count }
@@ -94,6 +106,7 @@ pub struct Observation {
     pub work: Option<Work>,
     pub picture: Option<Picture>,
     pub shown: Option<Shown>,
+    pub shown_after_reload: Option<Shown>,
     /// Whether the run is the user's own, rather than that of a link or a lesson.
     pub is_own: bool,
     /// Its id, if the list of saved runs has it.
@@ -132,6 +145,7 @@ impl Observation {
             work: page.runs.session().map(Work::of),
             picture: page.runs.session().map(Picture::of),
             shown: Shown::of(page),
+            shown_after_reload: Shown::after_reload(page),
             is_own: page.runs.session().is_some() && !page.runs.is_guest(),
             saved_id: page.runs.id().filter(|id| saved_runs.contains_key(*id)).map(str::to_owned),
             saved_runs,

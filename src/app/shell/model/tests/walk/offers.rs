@@ -105,6 +105,7 @@ pub const GROUPS: &[Group] = &[
     Group::new("open branches", 15, open_branches),
     Group::new("branches", 30, branches).essential().of_buttons(),
     Group::new("share", 30, share).essential(),
+    Group::new("live code", 30, live_code).essential().of_buttons(),
     Group::new("note", 2, note),
     Group::new("why", 30, why).essential(),
     Group::new("settings", 30, settings_panels).essential(),
@@ -139,9 +140,13 @@ fn send_all<M: Into<AppMsg>>(messages: impl IntoIterator<Item = M>) -> Vec<Press
     messages.into_iter().map(Press::send).collect()
 }
 
+fn shows_live_code(page: &Page) -> bool {
+    page.context().live_route().is_some() && page.view_state.live_question.as_ref().is_some_and(|live| live.shows_code)
+}
+
 /// Whether a run is in view.
 pub fn is_on_stage(page: &Page) -> bool {
-    let is_covered = page.screen().is_some() || page.current_place() == Place::Practice;
+    let is_covered = page.screen().is_some() || page.current_place() == Place::Practice || shows_live_code(page);
     page.session().is_some() && !is_covered && page.runs.progress().is_none()
 }
 
@@ -173,6 +178,9 @@ fn toolbar(visitor: &Visitor) -> Vec<Press> {
         return Vec::new();
     }
     let buttons = page.source().toolbar_content().buttons.into_iter().map(|button| button.effect);
+    // *Messages* opens the inspector, which may be open already.
+    let is_inspecting = page.view_state.inspected_event().is_some();
+    let buttons = buttons.filter(|effect| !(is_inspecting && matches!(effect, Effect::Toolbar(ToolbarMsg::Messages))));
     let round_buttons = [ToolbarMsg::DeliverAll, ToolbarMsg::DropAll].map(Effect::Toolbar);
     // *Deliver all* during a round finishes that move, instead of making a new one.
     let has_round_buttons = page.source().controls().has_round_buttons && page.playback.round().is_none();
@@ -361,6 +369,10 @@ fn share(visitor: &Visitor) -> Vec<Press> {
     let others =
         [PageMsg::SetField(TARGET_FIELD.into(), other_target.to_string()), PageMsg::Walkthrough(AuthorMsg::Open)];
     send_all(effects.into_iter().map(PageMsg::Effect).chain(others))
+}
+
+fn live_code(visitor: &Visitor) -> Vec<Press> {
+    send_all(shows_live_code(visitor.page()).then_some(Effect::ShowLiveCode(false)))
 }
 
 fn why(visitor: &Visitor) -> Vec<Press> {

@@ -145,13 +145,13 @@ impl Visitor {
             Press::Reload => tab.reload(),
             Press::LateReload(msg) => tab.reload_during(|tab| {
                 tab.send(msg);
-                self.shown_at_unload = Shown::of(tab.page());
+                self.shown_at_unload = Shown::after_reload(tab.page());
             }),
             Press::LeaveAndReturn => tab.leave_and_return(),
             Press::GoToEntry(index) => tab.go_to_entry(index),
             Press::Bookmark => {
                 tab.send(AppMsg::Blurred);
-                self.bookmarks.push((tab.address().to_owned(), Shown::of(tab.page())));
+                self.bookmarks.push((tab.address().to_owned(), Shown::in_address(tab.page())));
             }
             Press::OpenBookmark(index) => tab.enter(&self.bookmarks[index].0),
             Press::Hurry(is_hurried) => tab.is_hurried = is_hurried,

@@ -14,18 +14,15 @@ impl RunControl<'_> {
         self.view_state.deselect();
         *self.notice = None;
         self.toolbar.cancel();
-        // Only playback without an end (`is_playing`) continues. Playback towards a fixed position must stop, because
-        // that position is in the branch that is being left.
-        if !self.playback.is_playing() && matches!(msg, BranchMsg::Undo | BranchMsg::Redo | BranchMsg::Switch(_)) {
-            self.playback.stop();
-        }
         let Some(session) = self.runs.session_mut() else { return };
         let changes_moves = matches!(msg, BranchMsg::Undo | BranchMsg::Redo);
+        let changes_history = changes_moves || matches!(msg, BranchMsg::Switch(_));
         match msg {
             // The later moves are out of sight, so they stay, and the run only goes back to before the visible one.
             BranchMsg::Undo if session.is_last_edit_ahead() => {
                 let Some((_, position)) = session.last_past_act() else { return self.say_nothing_to_undo(environment) };
                 session.undo_with(|session| session.seek(position));
+                self.stop_unless_endless();
                 return self.update_playback(PlaybackMsg::GoToStep(position), environment);
             }
             BranchMsg::Undo => match session.undo() {
@@ -58,12 +55,22 @@ impl RunControl<'_> {
                 }
             }
         }
+        if changes_history {
+            self.stop_unless_endless();
+        }
         if changes_moves && let Some((compared_run, session)) = self.compared_run.as_mut().zip(self.runs.session()) {
             compared_run.renew(session);
         }
         // Pause briefly, so that the user sees the result before playback continues.
         self.playback.pause_to_look();
         self.save_run(environment);
+    }
+
+    /// Playback towards a fixed position must stop, because that position is in the history that has been left.
+    fn stop_unless_endless(&mut self) {
+        if !self.playback.is_playing() {
+            self.playback.stop();
+        }
     }
 
     fn say_nothing_to_undo(&mut self, environment: &dyn PageEnvironment) {

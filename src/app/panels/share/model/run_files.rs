@@ -18,9 +18,9 @@ impl RunFile {
         if session.branches().len() > 1 { vec![Self::AllBranches, Self::Scenario] } else { vec![Self::Scenario] }
     }
 
-    pub fn label(self, session: &Session) -> String {
+    pub fn label(self) -> String {
         match self {
-            Self::AllBranches => label!("share-all-branches", count = session.branches().len()),
+            Self::AllBranches => label!("share-all-branches"),
             Self::Scenario => label!("share-scenario"),
         }
     }

@@ -55,8 +55,8 @@ pub struct ShareProps {
     /// The embed code of the selected link.
     pub embed_code: String,
     pub title: String,
-    /// The files as which the run can be downloaded, each with its label.
-    pub run_files: Vec<(RunFile, String)>,
+    /// The files as which the run can be downloaded.
+    pub run_files: Vec<RunFile>,
     /// In a lesson, two texts to copy: its link with the answers hidden, and the student's result.
     pub classroom_texts: Option<[String; 2]>,
     /// The current virtual time, in microseconds.
@@ -415,7 +415,7 @@ fn ExportSections(ExportSectionsProps { share_props: share, copied_text }: &Expo
                         <Text id="title" max_length=200 text={title.clone()} on_change={on_title.clone()} />
                     </p>
                     <p class="buttons">
-                        { for share.run_files.iter().map(|(file, caption)| export_button(caption.clone(), Format::Run(*file))) }
+                        { for share.run_files.iter().map(|&file| export_button(file.label(), Format::Run(file))) }
                     </p>
                     if share.run_files.len() > 1 {
                         <p class="note">{ label!("share-scenario-omits-branches") }</p>
@@ -462,14 +462,13 @@ pub fn panel(
         Some(course) => links::embed_route(course.title(), &sharing.route, &address, links::LESSON_EMBED_SIZE),
         None => links::embed_route(&session.base().title, &sharing.route, &address, links::RUN_EMBED_SIZE),
     };
-    let run_files: Vec<_> = RunFile::offered(session).into_iter().map(|file| (file, file.label(session))).collect();
     html! {
         <Share
             {sharing}
             {walkthrough}
             {classroom_texts}
             {embed_code}
-            {run_files}
+            run_files={RunFile::offered(session)}
             title={session.base().title.clone()}
             now_us={session.playhead_us()}
             {on_open_editor}

@@ -94,7 +94,9 @@ test("a lecturer creates an assignment, three students solve it, and the table i
   await page.getByLabel("Paste results").fill(`Dear lecturer,\n> ${texts[0].replace(/.{40}/g, "$&\n> ")}\nRegards`);
   await button(page, "Add results").dblclick();
   await sees(page, "Found 1 result.");
-  await choose(page, { "export.csv": Buffer.from(`\ufeffName,Text\r\nZhang,"${texts[1]}"\r\n`, "utf16le"), "third.txt": texts[2] });
+  // A file in UTF-16 and one in UTF-8 have been joined.
+  const exported = Buffer.from(`\ufeffName,Text\r\nZhang,"${texts[1]}"\r\n`, "utf16le");
+  await choose(page, { "export.csv": Buffer.concat([exported, Buffer.from(texts[2])]) });
   await sees(page, "Found 2 results.");
   const expected = [
     ["007", "10", "10", "2", "2", "2", "2", "2", "", "", "Answers Remove"],

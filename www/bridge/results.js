@@ -59,7 +59,7 @@ async function collect(sources) {
     // A student's mail may quote the assignment's link.
     if (sources.length === 1 && openLink(text, { isAlone: true })) return;
     room -= file.size;
-    const asUtf8 = await declaresUtf16(file) ? await file.text() : undefined;
+    const asUtf8 = await declaresUtf16(file) ? new TextDecoder().decode(await file.arrayBuffer()) : undefined;
     // Mail in another encoding was appended to the file, and cannot be decoded there.
     if (asUtf8 && isMail(asUtf8)) contents.push([name, "unreadable"]);
     if (isMail(text)) {

@@ -1,7 +1,7 @@
 // Reads files as text. A file is UTF-8, unless a byte order mark declares UTF-16. No other encoding is guessed.
 
 /**
- * Invalid bytes become U+FFFD. `Blob.text` would ignore the mark of UTF-16.
+ * Invalid bytes become U+FFFD. Browsers differ in whether `Blob.text` heeds the mark of UTF-16.
  * @param {Blob} file
  * @returns {Promise<string>}
  */

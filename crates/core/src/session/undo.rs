@@ -85,7 +85,7 @@ impl Session {
     /// Undoes the last edit of the current branch. Returns false if there is none.
     ///
     /// # Errors
-    /// [`ActError`] if there is no room for a branch that it would bring back. The session is then unchanged.
+    /// [`ActError`] if restoring a branch would exceed [`BRANCHES_MAX`]. The session is then unchanged.
     pub fn undo(&mut self) -> Result<bool, ActError> {
         let Some(index) = self.next_index(&self.undo_stack) else { return Ok(false) };
         let redo_entry = self.reverse(self.undo_stack[index].clone())?;
@@ -143,7 +143,7 @@ impl Session {
         Ok(UndoEntry { branch_id: self.branch(), reversal, ..entry })
     }
 
-    /// Takes back the edit that began the current branch. If the parent no longer passes through the moment `before`,
+    /// Undoes the edit that created the current branch. If the parent's history no longer contains the state `before`,
     /// the current branch is the only one that has the earlier moves. It then stays, and ends at that moment.
     fn unfork(&mut self, before: &Branch, child: Rc<Branch>) -> Reversal {
         let parent = self.other_branches.iter().find(|branch| branch.header.id == before.header.id);

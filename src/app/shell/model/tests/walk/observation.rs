@@ -21,7 +21,7 @@ pub struct BranchWork {
 /// What the user has put into a run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Work {
-    /// Without the room for further nodes, which nobody can see.
+    /// `reserve_nodes` is set to 0, because the page does not show it.
     pub settings: Run,
     pub note: Option<AuthorNote>,
     pub branches: BTreeMap<u32, BranchWork>,

@@ -13,7 +13,7 @@ mod native {
     use crate::size::sized;
     use criterion::{BatchSize, BenchmarkId, Criterion};
     use raftwerk::executor::{EventExecutor, MockEventExecutor, MockTime, Work};
-    use raftwerk::raft::{ClientSettings, ExecutorMode};
+    use raftwerk::raft::{ClientSettings, ExecutorMode, Family};
     use raftwerk::scenario::Run;
     use raftwerk::session::Session;
     use raftwerk::sim::Sim;
@@ -75,7 +75,7 @@ mod native {
 
     fn warm(replicas: u8, mode: ExecutorMode) -> Sim {
         let client = ClientSettings { mode, poll_state_max_age_ms: 0 };
-        let mut run = Run::default();
+        let mut run = Run::of(Family::KRaft);
         (run.replicas, run.client) = (replicas, client);
         let session = Session::from_run(run).expect("a good record");
         let mut sim = session.sim().clone();

@@ -11,7 +11,7 @@ mod size;
 #[cfg(not(target_arch = "wasm32"))]
 mod native {
     use crate::size::sized;
-    use raftwerk::raft::ReplicaId;
+    use raftwerk::raft::{Family, ReplicaId};
     use raftwerk::scenario::Run;
     use raftwerk::session::Session;
     use raftwerk::sim::{ClientOptions, Command, LinkConditions, Stream, scale};
@@ -35,7 +35,7 @@ mod native {
 
     fn measure(name: &str, every_us: u32) {
         let before = resident();
-        let mut session = Session::from_run(Run::default()).expect("a good record");
+        let mut session = Session::from_run(Run::of(Family::KRaft)).expect("a good record");
         if every_us > 0 {
             session.act(Command::AddClient { options: ClientOptions::default() }).expect("there is room");
             session.act(Command::SetRate { client: 0, every_us }).expect("it is there");
@@ -68,7 +68,7 @@ mod native {
     fn measure_long() {
         let before = resident();
         let links = LinkConditions { latency_min_us: 500, latency_max_us: 1_500, ..LinkConditions::default() };
-        let run = Run { links, ..Run::default() };
+        let run = Run { links, ..Run::of(Family::KRaft) };
         let mut session = Session::from_run(run).expect("a good record");
         session.act(Command::AddClient { options: ClientOptions::default() }).expect("there is room");
         session.act(Command::SetRate { client: 0, every_us: 10_000 }).expect("it is there");

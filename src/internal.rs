@@ -45,12 +45,15 @@ pub mod report {
 
 /// The views that the audit and other tests compare with the engine, and what the log worker sends to the page.
 pub mod page {
+    pub use crate::app::common::view::options::usual_sandbox;
     pub use crate::app::common::view::replay::Transition;
     pub use crate::app::panels::events::view::preview::previews;
     pub use crate::app::panels::events::view::rows::next_events;
     pub use crate::app::panels::inspector::model::details::details;
     pub use crate::app::panels::inspector::view::event as inspector;
-    pub use crate::app::panels::new_cluster::model::settings::{Kind as FieldKind, fields as settings_fields};
+    pub use crate::app::panels::new_cluster::model::settings::{
+        Kind as FieldKind, Network, cluster as new_cluster, fields as settings_fields,
+    };
     pub use crate::app::panels::outcomes::view::cards::cards as outcome_cards;
     pub use crate::app::panels::rules::view::{AppliedRule, applied_rules, wording as rule_wording};
     pub use crate::app::stage::callout::view::content::Callout;

@@ -12,7 +12,7 @@ use cpu_time::ThreadTime;
 use miniz_oxide::deflate::compress_to_vec;
 use once::plain::{decode_link, link_with_checksum};
 use peak_alloc::PeakAlloc;
-use raftwerk::raft::ReplicaId;
+use raftwerk::raft::{Family, ReplicaId};
 use raftwerk::scenario::link::LinkError;
 use raftwerk::scenario::{Code, Run};
 use raftwerk::session::Opening;
@@ -141,7 +141,7 @@ fn any_decoded_payload_survives_a_round_trip() {
 fn a_short_link_that_demands_much_work_is_rejected_or_opens_within_the_limits() {
     let _alone = alone();
     // Plans that all come due at once, and cannot be carried out.
-    let mut run = Run::default();
+    let mut run = Run::of(Family::KRaft);
     let command = Command::Resume { replica: ReplicaId(0) };
     run.plans = vec![Plan { at_us: 0, command }; 100_000];
     let link = run.to_link();

@@ -72,7 +72,7 @@ pub(crate) fn parse_pair<T: std::str::FromStr>(text: &str) -> Result<(T, T), &'s
 /// The cluster that `--quorum` describes.
 fn quorum_cluster(args: &Args) -> Result<Option<Run>> {
     let Some((election, commit)) = args.quorum else { return Ok(None) };
-    let mut run = Run::of(Family::PAPER).into_new_run();
+    let mut run = Run::of(Family::PAPER);
     run.replicas = args.nodes;
     run.protocol.set_quorum(Quorum::new(election, commit));
     // The search applies `--off` by itself. This copy only checks that the rule fits the cluster.

@@ -139,7 +139,7 @@ pub struct Simulation {
 #[wasm_bindgen]
 impl Simulation {
     /// Opens a scenario at its saved position. Without a scenario, creates five Raft nodes before their first election.
-    /// They have the timeouts and the seed of the page's sandbox, but use pipelining and append no no-op entries.
+    /// They are the cluster of the page's sandbox.
     ///
     /// Throws a `RaftwerkError` if the scenario is invalid. The error's `path` names the field.
     #[wasm_bindgen(constructor)]
@@ -149,7 +149,7 @@ impl Simulation {
             Some(value) => {
                 Run::read("scenario", &json_text("scenario", &value)?).map_err(|error| input_error(&error))?
             }
-            None => Run::newcomer().with_latest_behaviour(),
+            None => Run::newcomer(),
         };
         Self::from_run(run)
     }

@@ -128,9 +128,7 @@ impl EncodedRun {
     pub(crate) fn is_blank(&self) -> bool {
         matches!(&self.raftwerk_branches[..], [branch] if branch.length == 0 && branch.name.is_empty() && branch.note.is_none())
             && self.run().is_some_and(|run| {
-                let mut default_run = Run::newcomer();
-                default_run.seed = run.seed;
-                run.position == 0 && default_run.into_new_sandbox() == run.rewound().into_new_sandbox()
+                run.position == 0 && Run::newcomer().at_start(run.seed) == run.rewound().into_new_run()
             })
     }
 

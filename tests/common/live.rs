@@ -77,7 +77,7 @@ fn settings(family: Family) -> ProtocolSettings {
         election_min_ms: ELECTION_TIMEOUT_MS,
         election_max_ms: 2 * ELECTION_TIMEOUT_MS,
         heartbeat_ms: 50,
-        rules: classic::Rules { no_op: true, ..classic::Rules::default() },
+        rules: classic::Rules { no_op: true, ..classic::Rules::NONE },
         ..ClassicSettings::default()
     };
     match family {

@@ -49,7 +49,7 @@ fn run(seed: u64, steps: u64, with_tasks: bool) -> Session {
 /// A cluster at its start, with the settings of a new run on the page.
 #[allow(dead_code, reason = "not every test crate uses it")]
 pub fn new_run(family: Family, replicas: u8, seed: u64) -> Run {
-    let mut run = Run::of(family).into_new_run();
+    let mut run = Run::of(family);
     (run.replicas, run.seed) = (replicas, seed);
     run
 }

@@ -29,7 +29,7 @@ pub const fn write(node: u8, value: u64) -> Command {
 
 /// Timeouts and options as in production: heartbeats every 100 ms, elections after 1 to 2 s, PreVote and CheckQuorum.
 pub fn production(family: Family, replicas: u8, seed: u64, latency_us: u32) -> Run {
-    let mut run = Run::new(ProtocolSettings::of(family), replicas, seed).into_new_run();
+    let mut run = Run::new(ProtocolSettings::of(family), replicas, seed);
     run.links = LinkConditions { latency_min_us: latency_us, latency_max_us: latency_us, ..LinkConditions::default() };
     if let ProtocolSettings::Classic(raft) = &mut run.protocol {
         (raft.heartbeat_ms, raft.election_min_ms, raft.election_max_ms) = (100, 1_000, 2_000);
@@ -91,7 +91,7 @@ impl Faults {
 
     /// Even seeds run KRaft.
     pub fn cluster(&mut self, seed: u64) -> Run {
-        let mut run = random_cluster(seed).with_latest_behaviour();
+        let mut run = random_cluster(seed);
         if let ProtocolSettings::Classic(raft) = &mut run.protocol {
             raft.options.set_pipelining(self.below(2) == 0);
         }

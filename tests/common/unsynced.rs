@@ -23,7 +23,7 @@ pub const fn restart(node: u8) -> Command {
 
 /// Three nodes, of which the first is the leader.
 pub fn elected(family: Family, sync_interval_us: u32) -> Session {
-    let mut run = Run::new(ProtocolSettings::of(family), 3, 1).into_new_run();
+    let mut run = Run::new(ProtocolSettings::of(family), 3, 1);
     run.extensions.disk.sync_interval_us = sync_interval_us;
     let mut session = Session::from_run(run).unwrap();
     assert!(session.elect(ReplicaId(0)));

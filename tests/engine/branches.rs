@@ -4,7 +4,7 @@ use crate::common;
 use crate::seeds::cases;
 
 use raftwerk::executor::NEVER;
-use raftwerk::raft::{ReplicaId, RoleKind};
+use raftwerk::raft::{Family, ReplicaId, RoleKind};
 use raftwerk::scenario::Run;
 use raftwerk::session::{ActError, BRANCHES_MAX, Condition, Edit, Jump, Search, Session};
 use raftwerk::sim::{Command, CommandError, MarkKind, Plan, Stream, scale};
@@ -14,7 +14,7 @@ fn crash(id: u8) -> Command {
 }
 
 fn open(seed: u64) -> Session {
-    Session::from_run(Run::default().at_start(seed)).expect("it opens")
+    Session::from_run(Run::of(Family::KRaft).at_start(seed)).expect("it opens")
 }
 
 #[test]

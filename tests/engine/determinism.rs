@@ -7,7 +7,7 @@ use crate::seeds::{cases, seeds};
 use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
 use raftwerk::executor::NEVER;
-use raftwerk::raft::ReplicaId;
+use raftwerk::raft::{Family, ReplicaId};
 use raftwerk::scenario::Run;
 use raftwerk::session::Session;
 use raftwerk::sim::{Command, CommandError, DRAWS_PER_MESSAGE, EventName, Sim, Stream, TraceEventKind};
@@ -206,7 +206,7 @@ fn every_message_uses_the_same_number_of_random_draws_under_any_settings() {
 
 #[test]
 fn a_held_message_arrives_only_after_its_release_and_its_remaining_latency() {
-    let mut session = Session::from_run(Run::default().at_start(3)).expect("it opens");
+    let mut session = Session::from_run(Run::of(Family::KRaft).at_start(3)).expect("it opens");
     let (from, to, number, at_us) = loop {
         assert!(session.step());
         let flight = session.sim().flights().map(|(key, _)| (key.from, key.to, key.number, key.at_us)).max();

@@ -7,7 +7,7 @@
 use crate::common;
 use crate::seeds::seeds;
 use raftwerk::raft::kraft::KRaftReplica;
-use raftwerk::raft::{ClientSettings, ExecutorMode, ProtocolSettings, ReplicaId, TaskKind};
+use raftwerk::raft::{ClientSettings, ExecutorMode, Family, ProtocolSettings, ReplicaId, TaskKind};
 use raftwerk::scenario::Run;
 use raftwerk::session::Session;
 use raftwerk::sim::{Command, Sim, TraceEvent, TraceEventKind, Writes};
@@ -115,7 +115,7 @@ fn the_protocol_digest_agrees_with_the_recorded_states_and_messages() {
 
 /// Tasks of an idle cluster of five, by kind, and messages, over `steps` events once it has a leader.
 fn count(client: ClientSettings, steps: u64) -> (u64, u64, u64, u64) {
-    let run = Run { client, ..Run::default() };
+    let run = Run { client, ..Run::of(Family::KRaft) };
     let mut session = Session::from_run(run).expect("a valid run");
     while session.leader().is_none() {
         assert!(session.step());
@@ -159,7 +159,7 @@ const ONE_POLL_TASKS: [u64; 3] = [358, 258, 50];
 #[test]
 fn a_poll_precedes_a_message_of_the_same_instant() {
     for client in [ClientSettings::default(), ONE_POLL] {
-        let run = Run { client, ..Run::default() };
+        let run = Run { client, ..Run::of(Family::KRaft) };
         let mut session = Session::from_run(run).expect("a valid run");
         let mut seen = 0;
         // When each replica last looked.
@@ -198,7 +198,7 @@ fn reusing_a_recent_poll_before_a_message_runs_fewer_tasks() {
 fn neither_mode_busy_polls_in_an_idle_cluster() {
     // Nothing is due between two events of an idle cluster, and no instant has more than a handful of tasks.
     for client in [ClientSettings::default(), ONE_POLL] {
-        let run = Run { client, ..Run::default() };
+        let run = Run { client, ..Run::of(Family::KRaft) };
         let mut session = Session::from_run(run).expect("a valid run");
         for _ in 0..5_000 {
             session.step();
@@ -223,7 +223,7 @@ fn neither_mode_busy_polls_in_an_idle_cluster() {
 #[test]
 fn a_cancelled_poll_does_not_prevent_the_next_one() {
     for client in [ClientSettings::default(), ONE_POLL] {
-        let run = Run { client, ..Run::default() };
+        let run = Run { client, ..Run::of(Family::KRaft) };
         let mut session = Session::from_run(run).expect("a valid run");
         let (mut chances, mut lost) = (0, 0);
         for _ in 0..6_000 {

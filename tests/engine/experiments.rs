@@ -24,7 +24,7 @@ fn played(base: &Run, design: Value) -> Report {
 }
 
 fn standard() -> Run {
-    Run::of(Family::PAPER).into_new_run()
+    Run::of(Family::PAPER)
 }
 
 fn distributions(report: &Report, measure: Measure) -> Vec<Distribution> {

@@ -15,8 +15,8 @@ fn slow(heartbeat_ms: u32, no_op: bool) -> ProtocolSettings {
         election_min_ms: 20_000,
         election_max_ms: 40_000,
         heartbeat_ms,
-        rules: Rules { no_op, ..Rules::default() },
-        ..ClassicSettings::default()
+        rules: Rules { no_op, ..Rules::NONE },
+        ..ClassicSettings::original()
     })
 }
 

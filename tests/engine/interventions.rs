@@ -2,8 +2,8 @@
 
 use crate::seeds::seeds;
 use raftwerk::executor::NEVER;
-use raftwerk::raft::ProtocolSettings;
 use raftwerk::raft::kraft::KRaftSettings;
+use raftwerk::raft::{Family, ProtocolSettings};
 use raftwerk::raft::{ReplicaId, RoleKind, Timer, TimerKind};
 use raftwerk::scenario::Run;
 use raftwerk::session::{ActError, Condition, Search, Session};
@@ -16,7 +16,7 @@ const LINKS: LinkConditions =
     LinkConditions { latency_min_us: 10_000, latency_max_us: 20_000, loss_ppm: 0, duplicate_ppm: 0, reorder_ppm: 0 };
 
 fn led(seed: u64, replicas: u8) -> (Session, ReplicaId) {
-    let mut run = Run::default().at_start(seed).resized(replicas);
+    let mut run = Run::of(Family::KRaft).at_start(seed).resized(replicas);
     run.links = LINKS;
     let mut session = Session::from_run(run).expect("it opens");
     let leads = Condition::Role { node: 0, role: RoleKind::Leader };
@@ -173,7 +173,7 @@ fn messages_can_be_delayed_and_swapped() {
 #[test]
 fn aligned_timeouts_split_the_vote_and_spread_ones_do_not() {
     for (apart_us, is_split) in [(0, true), (400_000, false)] {
-        let mut run = Run::default().at_start(9);
+        let mut run = Run::of(Family::KRaft).at_start(9);
         run.links = LINKS;
         let mut session = Session::from_run(run).expect("it opens");
         act(&mut session, Command::SpaceTimers { apart_us });
@@ -210,7 +210,7 @@ fn aligned_timeouts_split_the_vote_and_spread_ones_do_not() {
 
 #[test]
 fn a_postponed_timer_keeps_its_event_name() {
-    let mut session = Session::from_run(Run::default().at_start(9)).expect("it opens");
+    let mut session = Session::from_run(Run::of(Family::KRaft).at_start(9)).expect("it opens");
     let timer = session.sim().pending().into_iter().find(|event| matches!(event.name, EventName::Timer { .. }));
     let first = timer.expect("they wait for an election timeout");
     act(&mut session, Command::PushBack { event: first.name, by_us: 700_000 });
@@ -250,7 +250,7 @@ fn a_client_follows_redirects_and_is_acknowledged_after_the_commit() {
 
 #[test]
 fn a_request_is_rejected_without_a_leader_and_has_an_unknown_outcome_without_a_response() {
-    let mut run = Run::default().at_start(2);
+    let mut run = Run::of(Family::KRaft).at_start(2);
     run.links = LINKS;
     let mut session = Session::from_run(run).expect("it opens");
     join(&mut session, ClientOptions { timeout_ms: 200, backoff_ms: 50, attempts: 3, ..ClientOptions::default() });
@@ -319,7 +319,7 @@ fn an_excessive_request_rate_skips_and_counts_requests_and_keeps_the_queue_bound
 fn time_advances_with_minimal_latency_and_zero_latency_or_zero_timeouts_are_rejected() {
     for seed in seeds(30) {
         let links = LinkConditions { latency_min_us: 0, latency_max_us: 100, ..LINKS };
-        let mut run = Run::default().at_start(seed);
+        let mut run = Run::of(Family::KRaft).at_start(seed);
         run.links = links;
         let mut session = Session::from_run(run).expect("it opens");
         let mut at_once = (0, 0_u32);
@@ -332,7 +332,7 @@ fn time_advances_with_minimal_latency_and_zero_latency_or_zero_timeouts_are_reje
         assert!(session.sim().now_us() > 50_000 && session.sim().violations().is_empty());
     }
     let none = LinkConditions { latency_min_us: 0, latency_max_us: 0, ..LINKS };
-    let run = Run { links: none, ..Run::default() };
+    let run = Run { links: none, ..Run::of(Family::KRaft) };
     let error = run.validate().expect_err("they would ask for ever");
     assert_eq!(error.path, "links.latency_max_us");
     assert!(error.message.contains("at least 100 µs"), "{error}");
@@ -342,6 +342,6 @@ fn time_advances_with_minimal_latency_and_zero_latency_or_zero_timeouts_are_reje
         matches!(session.act(set), Err(ActError::Input(error)) if error.path == "command.conditions.latency_max_us")
     );
     let zero = KRaftSettings { fetch_timeout_ms: 0, ..KRaftSettings::default() };
-    let run = Run { protocol: ProtocolSettings::KRaft(zero), ..Run::default() };
+    let run = Run { protocol: ProtocolSettings::KRaft(zero), ..Run::of(Family::KRaft) };
     assert_eq!(run.validate().map_err(|error| error.path), Err("protocol.kraft.fetch_timeout_ms".to_owned()));
 }

@@ -4,7 +4,7 @@ use raftwerk::internal::explain::{Question, QuestionAnswer, ask};
 use raftwerk::internal::report::election_forecasts;
 use raftwerk::raft::classic::ClassicSettings;
 use raftwerk::raft::kraft::Note;
-use raftwerk::raft::{Either, ProtocolSettings, Replica, ReplicaId, ReplicaSet, RoleKind, Verdict};
+use raftwerk::raft::{Either, Family, ProtocolSettings, Replica, ReplicaId, ReplicaSet, RoleKind, Verdict};
 use raftwerk::scenario::{Run, Start};
 use raftwerk::session::Session;
 use raftwerk::sim::{Command, TraceEventKind};
@@ -23,7 +23,7 @@ fn why(session: &Session, offset: u64) -> QuestionAnswer {
 fn three() -> Session {
     let start = |voted| Start { log: vec![1, 1], epoch: 2, voted, ..Start::default() };
     let starts = vec![start(Some(ReplicaId(0))), start(None), start(None)];
-    let mut run = Run::default().resized(3);
+    let mut run = Run::of(Family::KRaft).resized(3);
     run.starts = starts;
     Session::from_run(run).expect("it opens")
 }

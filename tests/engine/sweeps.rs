@@ -29,7 +29,7 @@ fn cluster() -> Session {
 #[test]
 fn about_18_percent_of_elections_split_the_vote() {
     let setting = json!({ "nodes": 5, "election_timeout_ms": [200, 300], "latency_ms": [20, 20] });
-    let report = report(&Run::of(Family::PAPER).into_new_run(), json!({ "trials": 2_000, "settings": [setting] }));
+    let report = report(&Run::of(Family::PAPER), json!({ "trials": 2_000, "settings": [setting] }));
     let share = Summary::of(report.trials()).split_vote.share;
     assert!((share - 0.181).abs() < 0.02, "{share}");
     assert!(report.trials().iter().all(|it| !it.is_split || it.terms > 1));

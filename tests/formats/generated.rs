@@ -1,5 +1,6 @@
 //! The generated files are up to date. `cargo xtask fix` regenerates them.
 
+use raftwerk::raft::Family;
 use raftwerk::scenario::Run;
 use raftwerk_course::files::check;
 use std::path::Path;
@@ -47,7 +48,7 @@ fn every_stored_scenario_and_link_opens_without_a_warning() {
 fn the_benchmark_link_is_up_to_date() {
     use raftwerk::session::Session;
     use raftwerk::sim::Command;
-    let mut run = Run::default().resized(25);
+    let mut run = Run::of(Family::KRaft).resized(25);
     run.title = "Twenty records a second".into();
     let mut session = Session::from_run(run).expect("a good record");
     while session.sim().now_us() < 5_000_000 {

@@ -1,6 +1,6 @@
 //! Every file in `scenarios/` is valid, has the formatting of `to_json`, and runs.
 
-use raftwerk::raft::RoleKind;
+use raftwerk::raft::{Family, RoleKind};
 use raftwerk::scenario::Run;
 use raftwerk::session::Session;
 use std::fs;
@@ -38,7 +38,7 @@ fn every_scenario_opens_runs_and_elects_a_leader_without_a_violation() {
 
 #[test]
 fn bad_input_names_its_field() {
-    let good = Run::default().to_json();
+    let good = Run::of(Family::KRaft).to_json();
     let bad = |from: &str, to: &str| {
         let text = good.replacen(from, to, 1);
         assert_ne!(text, good, "{from} is there");
@@ -64,7 +64,7 @@ fn inconsistent_initial_states_name_their_field() {
     use raftwerk::raft::kraft::KRaftSettings;
     use raftwerk::scenario::Start;
     let good = || {
-        let mut run = Run::default().resized(3);
+        let mut run = Run::of(Family::KRaft).resized(3);
         run.starts = vec![
             Start {
                 log: vec![1, 1, 2],
@@ -123,7 +123,7 @@ fn inconsistent_initial_states_name_their_field() {
 #[test]
 fn seeds_that_differ_beyond_53_bits_give_different_runs() {
     let run = |seed| {
-        let mut session = Session::from_run(Run::default().at_start(seed)).expect("it opens");
+        let mut session = Session::from_run(Run::of(Family::KRaft).at_start(seed)).expect("it opens");
         for _ in 0..50 {
             session.step();
         }

@@ -34,7 +34,7 @@ fn saved_run() -> (Session, String) {
 
 fn experiment_url() -> String {
     let design = r#"%7B"preset":"cold_start","trials":3,"seed":7,"settings":[%7B"nodes":3%7D]%7D"#;
-    format!("{PAGE}?lang=en&experiment={design}#{}", Run::newcomer().into_new_run().to_link())
+    format!("{PAGE}?lang=en&experiment={design}#{}", Run::newcomer().to_link())
 }
 
 #[test]
@@ -85,7 +85,7 @@ fn a_saved_run_gives_its_current_branch() {
 #[test]
 fn an_experiment_link_keeps_its_design() {
     let csv = |args: &[&str]| raftwerk(&[&["experiment", "--csv"], args].concat(), "").stdout;
-    let (url, base) = (experiment_url(), Run::newcomer().into_new_run().to_link());
+    let (url, base) = (experiment_url(), Run::newcomer().to_link());
     let expected =
         csv(&[&base, "--preset", "cold_start", "--trials", "3", "--seed", "7", "--setting", r#"{"nodes":3}"#]);
     assert_eq!(expected.lines().count(), 4);

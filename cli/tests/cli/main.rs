@@ -5,6 +5,7 @@ mod explain;
 mod golden;
 mod hunt;
 mod manual;
+mod new_runs;
 mod recorder;
 mod scenario;
 mod trace;

@@ -68,8 +68,8 @@ pub fn default_settings() -> ClassicSettings {
     ClassicSettings {
         election_max_ms: 3_600_000,
         refused: WhenRefused::StepsDown,
-        rules: Rules { no_op: true, ..Rules::default() },
-        ..ClassicSettings::default()
+        rules: Rules { no_op: true, ..Rules::NONE },
+        ..ClassicSettings::original()
     }
 }
 

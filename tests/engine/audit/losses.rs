@@ -114,7 +114,7 @@ pub fn audit(session: &Session, text: &str, offset: u64, report: &mut Report) ->
 /// A run in which the leader is partitioned into a minority, both sides get a write, and the partition heals.
 pub fn split_brain(seed: u64) -> Run {
     let family = Family::ALL[usize::from(seed.is_multiple_of(2))];
-    let mut session = Session::from_run(Run::of(family).at_start(seed).into_new_run()).expect("the run opens");
+    let mut session = Session::from_run(Run::of(family).at_start(seed)).expect("the run opens");
     let write_on_next_leader = |session: &mut Session, old: Option<ReplicaId>, value| {
         while session.leader().is_none_or(|(leader, _)| Some(leader) == old) {
             session.step();

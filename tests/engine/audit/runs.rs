@@ -41,7 +41,7 @@ impl Recorder {
 
 /// Any settings, in both protocols and both replication modes.
 fn settings(seed: u64, random: &mut Random) -> Run {
-    let mut run = random.cluster(seed).with_latest_behaviour();
+    let mut run = random.cluster(seed);
     if let ProtocolSettings::Classic(raft) = &mut run.protocol {
         raft.options.set_pipelining(random.below(2) == 0);
         if random.below(8) == 0 {

@@ -38,7 +38,7 @@ pub struct Lecture {
 
 impl Lecture {
     pub fn new(run: Run, pace: Pace) -> Self {
-        Self { session: Session::from_run(run.into_new_run()).expect("the run opens"), pace }
+        Self { session: Session::from_run(run).expect("the run opens"), pace }
     }
 
     pub fn act(&mut self, command: Command) -> &mut Self {

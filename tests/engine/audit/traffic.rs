@@ -72,9 +72,10 @@ fn stored_runs_keep_the_older_rules() {
 fn the_new_behaviour_changes_no_run_without_a_lost_disk() {
     for seed in seeds(300).filter(|seed| seed % 2 == 1) {
         let scenario = Random::new(seed).cluster(seed);
-        let ProtocolSettings::Classic(raft) = &scenario.protocol else { panic!("odd seeds run Raft") };
-        assert_eq!(raft.options.revision(), Revision::Original);
-        let [old, new] = [scenario.clone(), scenario.with_latest_behaviour()].map(|scenario| {
+        let [old, new] = [Revision::Original, Revision::Repairing].map(|revision| {
+            let mut scenario = scenario.clone();
+            let ProtocolSettings::Classic(raft) = &mut scenario.protocol else { panic!("odd seeds run Raft") };
+            raft.options.set_revision(revision);
             let mut run = RandomRun::starting_from(scenario);
             run.advance(3_000);
             run.sim().digests()

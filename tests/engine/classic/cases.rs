@@ -8,7 +8,7 @@ use raftwerk::raft::classic::{
 use raftwerk::raft::{Replica, RoleKind};
 
 fn no_start_entry() -> ClassicSettings {
-    ClassicSettings { rules: Rules::default(), ..settings() }
+    ClassicSettings { rules: Rules::NONE, ..settings() }
 }
 
 #[test]
@@ -58,7 +58,7 @@ fn a_vote_requires_an_up_to_date_log_and_no_other_vote_in_the_term() {
     lab.bring(2, 1, request_vote(4, (3, 3)));
     assert!(!is_yes(&lab.take(1, 2)), "a leader");
     // A pre-candidate that was candidate of that term, and one that has not voted in it.
-    let rules = Rules { pre_vote: true, ..Rules::default() };
+    let rules = Rules { pre_vote: true, ..Rules::NONE };
     for (voted, is_granted) in [(Some(1), false), (None, true)] {
         let settings = ClassicSettings { rules, ..settings() };
         let mut lab = Lab::of(settings, vec![disk(4, voted, &[2, 2]), Disk::default(), Disk::default()]);
@@ -456,7 +456,7 @@ fn each_backtracking_strategy_needs_the_expected_number_of_rejections() {
         for (backtracking, count) in all.into_iter().zip(counts) {
             // The third votes, so that the leader need not have the better log of the two.
             let disks = vec![disk(9, None, &leader), disk(9, None, &follower), disk(9, None, &leader)];
-            let settings = ClassicSettings { backtracking, rules: Rules::default(), ..settings() };
+            let settings = ClassicSettings { backtracking, rules: Rules::NONE, ..settings() };
             let mut lab = Lab::of(settings, disks);
             lab.campaign(1);
             lab.lose(|flight| flight.to == 2);
@@ -483,7 +483,7 @@ fn each_backtracking_strategy_needs_the_expected_number_of_rejections() {
 fn a_candidate_with_a_stale_log_deposes_the_leader_only_without_pre_vote() {
     for has_pre_vote in [false, true] {
         // The pre-vote half needs no lease: by then nobody has heard from the leader within the shortest timeout.
-        let rules = Rules { pre_vote: has_pre_vote, no_op: true, ..Rules::default() };
+        let rules = Rules { pre_vote: has_pre_vote, no_op: true, ..Rules::NONE };
         let mut lab = Lab::empty(ClassicSettings { rules, heartbeat_ms: 100_000, ..settings() }, 3);
         lab.part = 900;
         for shown in 1..=3 {
@@ -529,7 +529,7 @@ fn a_candidate_with_a_stale_log_deposes_the_leader_only_without_pre_vote() {
 fn check_quorum_protects_an_active_leader_and_makes_an_isolated_one_step_down() {
     // An election timeout of three ticks.
     const TICK_MS: u32 = 100;
-    let rules = Rules { check_quorum: true, no_op: true, ..Rules::default() };
+    let rules = Rules { check_quorum: true, no_op: true, ..Rules::NONE };
     let settings = ClassicSettings {
         election_min_ms: 3 * TICK_MS,
         election_max_ms: 3 * TICK_MS,
@@ -627,7 +627,7 @@ fn check_quorum_protects_an_active_leader_and_makes_an_isolated_one_step_down() 
 
 #[test]
 fn granting_a_pre_vote_changes_neither_the_term_nor_the_vote() {
-    let rules = Rules { pre_vote: true, ..Rules::default() };
+    let rules = Rules { pre_vote: true, ..Rules::NONE };
     let mut lab =
         Lab::of(ClassicSettings { rules, ..settings() }, vec![disk(2, None, &[1]), Disk::default(), Disk::default()]);
     for from in [2, 3] {
@@ -670,7 +670,7 @@ fn the_match_index_never_decreases_or_exceeds_the_leaders_log() {
 
 #[test]
 fn a_follower_with_an_active_leader_grants_a_pre_vote_only_to_that_leader() {
-    let rules = Rules { pre_vote: true, ..Rules::default() };
+    let rules = Rules { pre_vote: true, ..Rules::NONE };
     let mut lab = Lab::empty(ClassicSettings { rules, ..settings() }, 3);
     lab.campaign(1);
     lab.deliver_all();

@@ -27,8 +27,8 @@ impl Random for Part {
 pub fn settings() -> ClassicSettings {
     ClassicSettings {
         refused: WhenRefused::StepsDown,
-        rules: Rules { no_op: true, ..Rules::default() },
-        ..ClassicSettings::default()
+        rules: Rules { no_op: true, ..Rules::NONE },
+        ..ClassicSettings::original()
     }
 }
 

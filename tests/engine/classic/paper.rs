@@ -11,7 +11,7 @@ use raftwerk::session::Session;
 use raftwerk::sim::{ClientNote, ClientOptions, Command, EventName, LinkConditions, Property, TraceEventKind};
 
 fn plain() -> ClassicSettings {
-    ClassicSettings::default()
+    ClassicSettings::original()
 }
 
 /// A lab of so many servers in which server 1 leads term 1.
@@ -344,7 +344,7 @@ fn section_5_5_term_vote_and_log_survive_a_crash_and_nothing_else_does() {
 #[test]
 fn a_no_op_lets_a_new_leader_commit_at_once() {
     for no_op in [false, true] {
-        let rules = Rules { no_op, ..Rules::default() };
+        let rules = Rules { no_op, ..Rules::NONE };
         let disks = vec![disk(1, None, &[1]), disk(1, None, &[1]), disk(1, None, &[1])];
         let mut lab = Lab::of(ClassicSettings { rules, ..plain() }, disks);
         lab.campaign(1);

@@ -57,13 +57,8 @@ fn settings(random: &mut Stream) -> ClassicSettings {
         batch: [1, 3, 16][one_of(3) as usize],
         backtracking,
         refused: [WhenRefused::Waits, WhenRefused::StepsDown][one_of(2) as usize],
-        rules: Rules {
-            pre_vote: one_of(2) == 0,
-            check_quorum: one_of(2) == 0,
-            no_op: one_of(2) == 0,
-            ..Rules::default()
-        },
-        ..ClassicSettings::default()
+        rules: Rules { pre_vote: one_of(2) == 0, check_quorum: one_of(2) == 0, no_op: one_of(2) == 0, ..Rules::NONE },
+        ..ClassicSettings::original()
     }
 }
 

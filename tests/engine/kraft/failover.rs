@@ -18,7 +18,7 @@ fn wait(session: &mut Session, duration_us: u64) {
 /// `spread_us`, each follower's fetch timeout is set to 2 s plus a random part of that time.
 fn failed_elections(run: &Run, idle_us: u64, spread_us: Option<u32>) -> usize {
     let fails = |&seed: &u64| {
-        let mut session = Session::from_run(run.at_start(seed).into_new_run()).unwrap();
+        let mut session = Session::from_run(run.at_start(seed)).unwrap();
         while session.leader().is_none() && session.step_unseen() {}
         wait(&mut session, idle_us);
         let (leader, epoch) = session.leader().unwrap();

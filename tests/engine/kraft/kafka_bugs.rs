@@ -4,9 +4,9 @@
 
 use super::single_node::{ET, FORMS, Given, SingleNode, answer, fetch, fetched, fine, granted, records, vote};
 use crate::seeds::seeds;
-use raftwerk::raft::ProtocolSettings;
 use raftwerk::raft::kraft::{Body, Bootstrap, ErrorCode, FetchOutcome, KRaftSettings, Rules};
 use raftwerk::raft::{EpochEnd, Fault, Replica, ReplicaId, RoleKind, TimerKind, UserRequest};
+use raftwerk::raft::{Family, ProtocolSettings};
 use raftwerk::scenario::Run;
 use raftwerk::session::Session;
 use raftwerk::sim::{Command, LinkConditions};
@@ -22,7 +22,7 @@ fn cluster(replicas: u8, change: impl FnOnce(&mut KRaftSettings)) -> Session {
     let mut kraft = KRaftSettings::default();
     change(&mut kraft);
     let links = LinkConditions { latency_min_us: 10_000, latency_max_us: 11_000, ..LinkConditions::default() };
-    let mut run = Run::default().resized(replicas);
+    let mut run = Run::of(Family::KRaft).resized(replicas);
     run.links = links;
     run.protocol = ProtocolSettings::KRaft(kraft);
     Session::from_run(run).expect("a valid run")
@@ -228,7 +228,7 @@ fn kafka_18345_a_leader_is_elected_over_slow_links() {
     // Five voters with equal logs and links as slow as half an election timeout.
     for seed in seeds(50) {
         let links = LinkConditions { latency_min_us: 200_000, latency_max_us: 500_000, ..LinkConditions::default() };
-        let mut run = Run::default().at_start(seed);
+        let mut run = Run::of(Family::KRaft).at_start(seed);
         run.links = links;
         let mut session = Session::from_run(run).expect("a valid run");
         until(&mut session, "a leader", |session| session.leader().is_some());

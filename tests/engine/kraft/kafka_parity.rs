@@ -3,8 +3,8 @@
 use super::single_node::{ET, FORMS, Given, SingleNode, answer, begin_quorum, end_quorum, fetch, fine, vote};
 use raftwerk::raft::kraft::{Body, ErrorCode, FetchOutcome, Note, Role};
 use raftwerk::raft::{
-    AppendError, Either, EpochEnd, ExecutorMode, Fault, Log, Payload, Replica, ReplicaId, RequestError, RoleKind,
-    TaskError, UserRequest,
+    AppendError, Either, EpochEnd, ExecutorMode, Family, Fault, Log, Payload, Replica, ReplicaId, RequestError,
+    RoleKind, TaskError, UserRequest,
 };
 use raftwerk::scenario::Run;
 use raftwerk::session::Session;
@@ -271,7 +271,7 @@ fn an_empty_append_with_an_old_epoch_is_rejected_as_empty() {
 
 #[test]
 fn a_fetch_below_the_followers_previous_offset_is_reported() {
-    let mut session = Session::from_run(Run::default().resized(3)).expect("it opens");
+    let mut session = Session::from_run(Run::of(Family::KRaft).resized(3)).expect("it opens");
     let until = |session: &mut Session, is_so: &dyn Fn(&Session) -> bool| {
         while !is_so(session) {
             assert!(session.step());

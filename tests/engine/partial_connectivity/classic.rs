@@ -3,7 +3,7 @@
 use super::{LINKS, SECOND_US, at, check_scenario, cut, leaders, only, pass};
 use raftwerk::internal::explain::{Question, QuestionAnswer, ask};
 use raftwerk::raft::classic::{ClassicSettings, Rules, WhenRefused};
-use raftwerk::raft::{ProtocolSettings, ReplicaId, ReplicaSet, RoleKind, Timer, TimerKind};
+use raftwerk::raft::{Family, ProtocolSettings, ReplicaId, ReplicaSet, RoleKind, Timer, TimerKind};
 use raftwerk::scenario::{Run, Start};
 use raftwerk::session::Session;
 use raftwerk::sim::{Command, EventName, LinkConditions};
@@ -12,7 +12,7 @@ const PLAIN: Rules = Rules { pre_vote: false, check_quorum: false, no_op: true, 
 const PRE_VOTE: Rules = Rules { pre_vote: true, ..PLAIN };
 
 fn settings(rules: Rules) -> ClassicSettings {
-    ClassicSettings { refused: WhenRefused::StepsDown, rules, ..ClassicSettings::default() }
+    ClassicSettings { refused: WhenRefused::StepsDown, rules, ..ClassicSettings::original() }
 }
 
 /// A server's election timeout runs out now.
@@ -27,7 +27,7 @@ fn campaign(session: &mut Session, shown: u8) {
 /// Servers with equal logs of so many entries of term 1, of which `leader` has just won the next term.
 fn led_by(leader: u8, settings: ClassicSettings, links: LinkConditions, count: u8, entries: usize) -> Session {
     let start = Start { log: vec![1; entries], epoch: u32::from(entries > 0), ..Start::default() };
-    let mut run = Run::default().resized(count);
+    let mut run = Run::of(Family::KRaft).resized(count);
     run.links = links;
     run.protocol = ProtocolSettings::Classic(settings);
     run.starts = vec![start; count.into()];

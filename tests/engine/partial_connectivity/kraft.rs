@@ -3,7 +3,7 @@
 use super::{LINKS, SECOND_US, at, check_scenario, cut, leaders, only, pass};
 use raftwerk::internal::explain::{Question, QuestionAnswer, ask};
 use raftwerk::raft::kraft::{KRaftSettings, Rules};
-use raftwerk::raft::{ProtocolSettings, ReplicaId, ReplicaSet, RoleKind};
+use raftwerk::raft::{Family, ProtocolSettings, ReplicaId, ReplicaSet, RoleKind};
 use raftwerk::scenario::{Run, Start};
 use raftwerk::session::Session;
 use raftwerk::sim::Command;
@@ -18,7 +18,7 @@ fn cluster(rules: Rules, leader: u8, epoch: u32, logs: &[usize], committed: u64)
         leader: Some(ReplicaId(leader - 1)),
         high_watermark: (shown != leader).then(|| committed.min(len as u64)),
     });
-    let mut run = Run::default();
+    let mut run = Run::of(Family::KRaft);
     (run.links, run.starts) = (LINKS, starts.collect());
     run.replicas = u8::try_from(logs.len()).expect("few");
     run.protocol = ProtocolSettings::KRaft(kraft);
@@ -31,7 +31,7 @@ fn led_by_3(rules: Rules, count: usize) -> Session {
     // It stopped as candidate, and asks again at once.
     let starts =
         (1..=count).map(|shown| Start { epoch: 1, voted: (shown == 3).then_some(ReplicaId(2)), ..Start::default() });
-    let mut run = Run::default();
+    let mut run = Run::of(Family::KRaft);
     (run.links, run.starts) = (LINKS, starts.collect());
     run.replicas = u8::try_from(count).expect("few");
     run.protocol = ProtocolSettings::KRaft(kraft);

@@ -81,7 +81,7 @@ fn start_cluster(family: Family, text: &str) -> Session {
             election_min_ms: LONG_MS,
             election_max_ms: 2 * LONG_MS,
             heartbeat_ms: LONG_MS / 2,
-            ..ClassicSettings::default()
+            ..ClassicSettings::figure_2()
         }),
         Family::KRaft => ProtocolSettings::KRaft(KRaftSettings {
             election_timeout_ms: LONG_MS,
@@ -91,7 +91,7 @@ fn start_cluster(family: Family, text: &str) -> Session {
     };
     let mut parts = text.split("; ");
     let starts: Vec<Start> = parts.next().expect("the logs").split('|').map(parse_log).collect();
-    let mut run = Run::new(protocol, u8::try_from(starts.len()).expect("a few nodes"), 1).into_new_run();
+    let mut run = Run::new(protocol, u8::try_from(starts.len()).expect("a few nodes"), 1);
     run.starts = starts;
     parts.for_each(|option| apply_option(&mut run, option));
     Session::from_run(run).expect("a valid cluster")

@@ -6,7 +6,8 @@
 use crate::common;
 use crate::links::schema;
 use raftwerk::executor::NEVER;
-use raftwerk::raft::{Encoder, Family, ReplicaId, StateEdit, TimerKind};
+use raftwerk::raft::classic::ClassicSettings;
+use raftwerk::raft::{Encoder, Family, ProtocolSettings, ReplicaId, StateEdit, TimerKind};
 use raftwerk::scenario::{Chapter, Run};
 use raftwerk::session::Session;
 use raftwerk::sim::{Command, EventName, Plan, Sim};
@@ -94,9 +95,9 @@ fn wanted() -> Vec<(String, Run)> {
     let started = json!({ "format": 1, "protocol": { "kraft": {} }, "starts": starts, "names": ["S1", "", "c", "d", "节点 ①"],
         "title": "<b>what happens</b>", "replicas": 5, "seed": u64::MAX.to_string() });
     all.push(("starts-and-names".into(), played(of(started)).run()));
-    all.push(("one-node".into(), played(Run::default().resized(1)).run()));
-    all.push(("twenty-five-nodes".into(), played(Run::default().resized(25)).run()));
-    let mut shown = played(Run::default()).run();
+    all.push(("one-node".into(), played(Run::of(Family::KRaft).resized(1)).run()));
+    all.push(("twenty-five-nodes".into(), played(Run::of(Family::KRaft).resized(25)).run()));
+    let mut shown = played(Run::of(Family::KRaft)).run();
     let chapter = |place: usize| Chapter {
         position: 10 * place as u64,
         text: format!("Chapter {place}"),
@@ -108,7 +109,7 @@ fn wanted() -> Vec<(String, Run)> {
     all.push(("chapters".into(), shown.clone()));
     shown.chapters[2].right = Some(3);
     all.push(("right-answer".into(), shown));
-    let mut planned = Session::from_run(Run::default()).expect("it opens");
+    let mut planned = Session::from_run(Run::of(Family::KRaft)).expect("it opens");
     for (at_us, replica) in [(500_000, 1), (1_500_000, 2), (90_000_000, 3)] {
         planned
             .schedule(Plan { at_us, command: Command::Crash { replica: ReplicaId(replica), keep_unflushed: true } })
@@ -117,16 +118,16 @@ fn wanted() -> Vec<(String, Run)> {
     planned.seek(120);
     planned.set_playhead(planned.next_due_us().min(NEVER - 1));
     all.push(("plans".into(), planned.run()));
-    let mut within = Session::from_run(Run::default()).expect("it opens");
+    let mut within = Session::from_run(Run::of(Family::KRaft)).expect("it opens");
     within.seek(50);
     assert!(within.step_task() && within.is_open());
     all.push(("within-a-step".into(), within.run()));
-    let mut wiped = played(Run::of(Family::Classic));
+    let mut wiped = played(Run::new(ProtocolSettings::Classic(ClassicSettings::original()), 5, 1));
     let _ = wiped.act(Command::Crash { replica: ReplicaId(4), keep_unflushed: false });
     wiped.act(Command::Restart { replica: ReplicaId(4), is_wiped: true }).expect("it is down");
     wiped.seek(wiped.position() + 30);
     all.push(("wiped".into(), wiped.run()));
-    let mut repaired = played(Run::of(Family::Classic).with_latest_behaviour());
+    let mut repaired = played(Run::of(Family::Classic));
     let (leader, _) = repaired.leader().expect("a leader");
     let is_follower = |&id: &ReplicaId| id != leader && repaired.sim().replica(id).is_some();
     let replica = repaired.sim().ids().find(is_follower).expect("a running follower");

@@ -5,7 +5,7 @@ use crate::links::schema;
 use crate::seeds::{cases, is_quick, seeds};
 use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
-use raftwerk::raft::ReplicaId;
+use raftwerk::raft::{Family, ReplicaId};
 use raftwerk::scenario::Run;
 use raftwerk::session::Session;
 use raftwerk::sim::{Command, EventName};
@@ -53,7 +53,7 @@ fn the_random_scenarios_cover_the_whole_schema() {
 fn node_names_survive_a_round_trip() {
     let names =
         ["50% & up", "a+b=c?#/", "节点 ①", "👩‍👩‍👧‍👦", "__proto__", "constructor", "toString", "hasOwnProperty", "NaN", ""];
-    let mut run = Run::default().resized(10);
+    let mut run = Run::of(Family::KRaft).resized(10);
     run.names = names.map(str::to_owned).to_vec();
     let again = Run::from_link(&run.to_link()).expect("a good link").expect("a link");
     assert_eq!(again.names, names);
@@ -108,7 +108,7 @@ fn a_link_with_fifty_manual_commands_stays_under_600_characters() {
 #[test]
 fn seeds_survive_json_without_rounding() {
     let digest = |seed: u64| {
-        let run = Run::default().at_start(seed);
+        let run = Run::of(Family::KRaft).at_start(seed);
         let again = Run::from_json(&run.to_json()).expect("a good file");
         assert_eq!(again.seed, seed);
         let mut session = Session::from_run(again).expect("it opens");

@@ -96,7 +96,7 @@ impl Recording {
     pub fn new(seed: u64, change: &str, steps: u32) -> Self {
         let mut random = Stream::of_link(seed, ReplicaId(7), ReplicaId(8));
         let mut draw = |bound: u32| scale(random.draw(), bound);
-        let mut run = Run::of(Family::PAPER).into_new_run();
+        let mut run = Run::of(Family::PAPER);
         (run.seed, run.replicas) = (seed, [3, 3, 4, 5][draw(4) as usize]);
         (run.links.latency_min_us, run.links.latency_max_us) = (1_000, [5_000, 40_000, 90_000][draw(3) as usize]);
         run.links.reorder_ppm = PPM / 2 * draw(3);

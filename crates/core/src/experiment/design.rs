@@ -292,10 +292,10 @@ impl Setting {
             if family != Family::PAPER {
                 return contradiction("protocol", "Figure 16 is an experiment with the paper's Raft");
             }
-            run = Run::of(family).into_new_run();
+            run = Run::of(family);
         } else if family != base_run.protocol.family() {
             // Convert the base run to the other protocol.
-            run = run.under(family).into_new_run();
+            run = run.under(family);
         }
         run.replicas = self.nodes.or(defaults.nodes).unwrap_or(run.replicas);
         if preset == Preset::CurrentMoment && run.replicas != base_run.replicas {

@@ -51,7 +51,7 @@ pub fn random_cluster(seed: u64) -> Run {
     };
     let executor_mode = if uses_separate_events(seed) { ExecutorMode::SeparateEvents } else { ExecutorMode::OnePoll };
     let client_settings = ClientSettings { mode: executor_mode, ..ClientSettings::default() };
-    Run { replicas: replica_count, seed, links: link_conditions, client: client_settings, protocol, ..Run::default() }
+    Run { links: link_conditions, client: client_settings, ..Run::new(protocol, replica_count, seed) }
 }
 
 /// The cluster for a seed with one rule disabled or varied, or `None` if its protocol does not have the rule. The
@@ -86,7 +86,7 @@ pub fn minimal_cluster(family: Family, disabled_rule: Option<&str>) -> Option<Ru
     if let ProtocolSettings::KRaft(settings) = &mut protocol {
         settings.rules.pre_vote = false;
     }
-    let mut run = Run { replicas: 3, links: link_conditions, protocol, ..Run::default() };
+    let mut run = Run { replicas: 3, links: link_conditions, protocol, ..Run::of(family) };
     disabled_rule.is_none_or(|rule| run.protocol.apply_change(rule)).then_some(run)
 }
 
@@ -101,7 +101,7 @@ fn random_classic_settings(random: &mut Stream, replica_count: u8) -> ClassicSet
     let backtracking =
         [Backtracking::OneByOne, Backtracking::TermHint, Backtracking::TwoSidedHint][draw_below(3) as usize];
     let check_quorum = draw_below(2) == 0;
-    ClassicSettings {
+    let mut settings = ClassicSettings {
         batch: [1, 4, 16][draw_below(3) as usize],
         backtracking,
         refused: [WhenRefused::Waits, WhenRefused::StepsDown][draw_below(2) as usize],
@@ -109,7 +109,7 @@ fn random_classic_settings(random: &mut Stream, replica_count: u8) -> ClassicSet
             pre_vote: draw_below(2) == 0,
             check_quorum,
             no_op: draw_below(2) == 0,
-            no_op_on_demand: false,
+            no_op_on_demand: true,
         },
         snapshot_every: [0, 5, 20][draw_below(3) as usize],
         snapshot_keep: [0, 3][draw_below(2) as usize],
@@ -124,7 +124,9 @@ fn random_classic_settings(random: &mut Stream, replica_count: u8) -> ClassicSet
             ReplicaSet::default()
         },
         ..ClassicSettings::default()
-    }
+    };
+    settings.options.set_pipelining(draw_below(2) == 0);
+    settings
 }
 
 /// A random membership change, usually of a kind that both protocols support.

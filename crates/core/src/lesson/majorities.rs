@@ -50,12 +50,12 @@ pub fn cluster(seed: u64) -> Option<Session> {
         election_min_ms: 60_000,
         election_max_ms: 120_000,
         heartbeat_ms: 2_000,
-        ..ClassicSettings::default()
+        ..ClassicSettings::figure_2()
     };
     let mut run = Run::new(ProtocolSettings::Classic(settings), NODES, seed);
     // Every node starts in term 1, with one committed entry of that term.
     run.starts = vec![Start { log: vec![1], epoch: 1, high_watermark: Some(1), ..Start::default() }; NODES.into()];
-    let mut session = Session::from_run(run.into_new_run()).ok()?;
+    let mut session = Session::from_run(run).ok()?;
     // Give the initial entry a value.
     session.act(Command::NumberEntries).ok()?;
     Some(session)

@@ -167,6 +167,7 @@ fn trim_appended_punctuation(mut text: &str) -> &str {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::raft::Family;
 
     #[test]
     fn an_empty_fragment_is_no_link() {
@@ -176,7 +177,7 @@ mod tests {
 
     #[test]
     fn cutting_or_changing_any_character_is_noticed() {
-        let link = Run { title: "a title".into(), seed: u64::MAX, ..Run::default() }.to_link();
+        let link = Run { title: "a title".into(), seed: u64::MAX, ..Run::of(Family::KRaft) }.to_link();
         assert_eq!(Run::from_link(&link).map(|r| r.map(|r| r.seed)), Ok(Some(u64::MAX)));
         for cut_length in 1..link.len() {
             assert!(Run::from_link(&link[..link.len() - cut_length]).is_err(), "cut {cut_length}");
@@ -205,7 +206,7 @@ mod tests {
     #[test]
     fn the_payload_needs_no_escaping_and_ends_in_a_letter_or_digit() {
         for seed in 0..500 {
-            let link = Run { title: "50% & up 节点 ①".into(), seed, ..Run::default() }.to_link();
+            let link = Run { title: "50% & up 节点 ①".into(), seed, ..Run::of(Family::KRaft) }.to_link();
             let (_, payload) = link.split_once('.').expect("an envelope");
             assert!(payload.bytes().all(|b| b.is_ascii_alphanumeric() || b == b'-' || b == b'_'));
             assert!(link.ends_with(|c: char| c.is_ascii_alphanumeric()), "{link}");
@@ -214,7 +215,7 @@ mod tests {
 
     #[test]
     fn what_programs_add_behind_an_address_is_ignored() {
-        let link = Run::default().to_link();
+        let link = Run::of(Family::KRaft).to_link();
         for tail in [".", ").", ">", "\"", ",", "*", "%0A", "%20", " \n", "!?", "%22", "%3E).", "%0a%20.%2C", "&left=A"]
         {
             assert!(matches!(Run::from_link(&format!("{link}{tail}")), Ok(Some(_))), "{tail:?}");

@@ -107,7 +107,8 @@ impl Run {
     /// A run without actions, with the default link and executor settings.
     #[must_use]
     pub fn new(protocol: ProtocolSettings, replicas: u8, seed: u64) -> Self {
-        Self { replicas, seed, protocol, ..Self::default() }
+        let family = protocol.family();
+        Self { replicas, seed, protocol, ..Self::of(family) }
     }
 
     /// A copy with the given seed and without actions or chapters, which opens at its start.
@@ -117,15 +118,14 @@ impl Run {
     }
 
     /// The same run under the latest revision of the rules.
-    #[must_use]
-    pub fn with_latest_behaviour(self) -> Self {
+    fn with_latest_behaviour(self) -> Self {
         self.with_behaviour(Behaviour::default(), Revision::Repairing)
     }
 
-    /// Prepares the run as the basis of a new run on the page or in a lesson. Pipelining stays enabled only if it was
-    /// chosen explicitly: the older revisions enabled it by default.
+    /// The settings of a stored run under the current rules, with the same options. Pipelining stays enabled only if it
+    /// was chosen explicitly: the older revisions enabled it by default.
     #[must_use]
-    pub fn into_new_run(mut self) -> Self {
+    pub fn with_current_rules(mut self) -> Self {
         if let ProtocolSettings::Classic(settings) = &mut self.protocol
             && settings.options.revision() != Revision::Repairing
         {
@@ -134,11 +134,11 @@ impl Run {
         self.with_latest_behaviour()
     }
 
-    /// The run as it starts in a new sandbox: a [new run](Self::into_new_run) in which no read or membership change
-    /// waits for the user to write first.
+    /// A new run with the settings of a stored one. Like every other new run, it has the [current
+    /// rules](Self::with_current_rules) and the no-op on demand.
     #[must_use]
-    pub fn into_new_sandbox(self) -> Self {
-        let mut run = self.into_new_run();
+    pub fn into_new_run(self) -> Self {
+        let mut run = self.with_current_rules();
         if let ProtocolSettings::Classic(settings) = &mut run.protocol {
             settings.rules.no_op_on_demand = true;
         }
@@ -168,19 +168,19 @@ impl Run {
             || commands.any(|command| loses_entries(command) || is_extension(command))
     }
 
-    /// Selects the rules for a file that names no revision. A file with only settings is a new run, and gets the latest.
+    /// Selects the rules for a file that names no revision. A file without a recorded run is a new run, and gets the
+    /// latest.
     ///
-    /// The others are usually left `Unspecified`, so that the replay can find the revision that fits. A KRaft run with
-    /// nothing to reproduce gets `V4`, and a Raft run with disabled rules gets `Original`. These choices must stay when
-    /// revisions are added, or existing files would change their meaning.
+    /// The others are usually left `Unspecified`, so that the replay can find the revision that fits. A Raft run with
+    /// disabled rules gets `Original`. That choice must stay when revisions are added, or existing files would change
+    /// their meaning.
     pub(super) fn with_unspecified_behaviour(self) -> Self {
-        if !self.is_recorded() && self.plans.is_empty() {
+        if !self.is_recorded() {
             return self.with_latest_behaviour();
         }
-        let kraft_revision = if self.is_recorded() { Behaviour::Unspecified } else { Behaviour::V4 };
         let raft_revision =
             if self.protocol.switched_off().is_empty() { Revision::Unspecified } else { Revision::Original };
-        self.with_behaviour(kraft_revision, raft_revision)
+        self.with_behaviour(Behaviour::Unspecified, raft_revision)
     }
 
     /// The run to replay first, and the fallbacks to try if that replay differs from the recording. There are fallbacks
@@ -222,8 +222,7 @@ impl Run {
         matches!(&self.protocol, ProtocolSettings::Classic(settings) if settings.reads == Reads::Local)
     }
 
-    /// The run for a visitor without a link: a first Raft election, slow enough to follow. `scenarios/newcomer.json`
-    /// holds the same run.
+    /// The run for a visitor without a link: a first Raft election, slow enough to follow.
     #[must_use]
     pub fn newcomer() -> Self {
         Self {
@@ -298,12 +297,5 @@ impl Run {
     #[must_use]
     pub fn resized(self, replicas: u8) -> Self {
         Self { replicas, names: Vec::new(), starts: Vec::new(), ..self }
-    }
-}
-
-impl Default for Run {
-    /// A KRaft cluster.
-    fn default() -> Self {
-        Self::of(Family::KRaft)
     }
 }

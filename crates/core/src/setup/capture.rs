@@ -24,7 +24,7 @@ impl Table {
             _ => None,
         });
         let link_conditions = link_conditions.unwrap_or(session.base().links);
-        let mut table = Self::empty(&Run { links: link_conditions, ..session.base().clone() });
+        let mut table = Self::empty(&Run { links: link_conditions, ..session.base().clone() }.into_new_run());
         table.rows = session.sim().ids().map(|id| node_row(session, id, link_conditions)).collect();
         // Either of these invalidates the checks that rely on majorities.
         table.voters_changed = session.sim().has_lost_a_disk() || has_changed_membership(session.sim());

@@ -131,16 +131,9 @@ impl Table {
 
     pub fn set_settings(&mut self, run: &Run) {
         let Run { seed, links, client, replicas, .. } = *run;
-        let settings = Run {
-            seed,
-            links,
-            client,
-            replicas,
-            protocol: run.protocol.clone(),
-            extensions: run.extensions.clone(),
-            ..Run::default()
-        };
-        self.settings = settings.into_new_run().to_link();
+        let settings =
+            Run { links, client, extensions: run.extensions.clone(), ..Run::new(run.protocol.clone(), replicas, seed) };
+        self.settings = settings.with_current_rules().to_link();
     }
 
     #[must_use]

@@ -48,13 +48,14 @@ impl Script {
     pub fn new(node_count: u8, seed: u64, timeouts: Timeouts) -> Self {
         let (election_min_ms, election_max_ms, heartbeat_ms) =
             if timeouts == Timeouts::Forced { (20_000, 40_000, 5_000) } else { (1_500, 3_000, 1_000) };
-        let settings = ClassicSettings { election_min_ms, election_max_ms, heartbeat_ms, ..ClassicSettings::default() };
+        let settings =
+            ClassicSettings { election_min_ms, election_max_ms, heartbeat_ms, ..ClassicSettings::figure_2() };
         Self::from_run(Run::new(ProtocolSettings::Classic(settings), node_count, seed))
     }
 
-    /// Starts from a run, with the rules that new runs on the page have.
+    /// Starts from a run, under the current rules.
     pub fn from_run(run: Run) -> Self {
-        Self { session: Session::from_run(run.into_new_run()).expect("a valid run") }
+        Self { session: Session::from_run(run.with_current_rules()).expect("a valid run") }
     }
 
     /// A cluster with this seed, after the steps of `setup`.

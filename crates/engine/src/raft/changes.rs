@@ -70,7 +70,7 @@ impl ProtocolSettings {
     }
 
     /// The default settings of the paper's Raft, but with the timeouts of `self` and at most `batch` entries per
-    /// AppendEntries. The result has no PreVote, CheckQuorum, no-op entry or deviation. Returns `None` for KRaft.
+    /// AppendEntries. The result has no PreVote, CheckQuorum or deviation. Returns `None` for KRaft.
     #[must_use]
     pub fn plain_raft(&self, batch: u8) -> Option<Self> {
         let &Self::Classic(ClassicSettings { election_min_ms, election_max_ms, heartbeat_ms, .. }) = self else {

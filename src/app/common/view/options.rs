@@ -36,7 +36,7 @@ impl RunOption {
 
     /// The same cluster as a new run, with this option the other way round.
     pub fn toggled_in(self, run: &Run) -> Run {
-        let mut run = run.at_start(run.seed).into_new_run();
+        let mut run = run.at_start(run.seed).with_current_rules();
         let is_on = !self.is_on(&run.protocol);
         match (self, &mut run.protocol) {
             (Self::PreVote, ProtocolSettings::Classic(raft)) => raft.rules.pre_vote = is_on,
@@ -164,14 +164,14 @@ const KRAFT_SEED: u64 = 36;
 /// The cluster of a sandbox whose settings the user has not changed.
 pub fn usual_sandbox(family: Family) -> Run {
     let raft = Run::newcomer();
-    if family == Family::PAPER { raft } else { with_protocol(&raft, family).at_start(KRAFT_SEED) }.into_new_sandbox()
+    if family == Family::PAPER { raft } else { with_protocol(&raft, family).at_start(KRAFT_SEED) }
 }
 
 /// The run that begins when a sandbox switches to the other protocol. One protocol's usual cluster becomes the other's,
 /// and any other cluster keeps its seed.
 pub fn switched_sandbox(initial_run: &Run) -> Run {
     let family = initial_run.protocol.family();
-    let convert = |run: &Run| with_protocol(run, family.other()).into_new_sandbox();
+    let convert = |run: &Run| with_protocol(run, family.other());
     let converted_run = convert(initial_run);
     if converted_run == convert(&usual_sandbox(family)) { usual_sandbox(family.other()) } else { converted_run }
 }

@@ -45,9 +45,9 @@ impl Page {
     ) -> Result<bool, LinkError> {
         let Some(document) = input::document(text)? else { return Ok(false) };
         let first_session = match &document {
-            Document::Walkthrough(walkthrough) => walkthrough
-                .first_moment()
-                .map_or_else(|| Ok(Session::from_run(Run::newcomer().into_new_sandbox())?), Step::open)?,
+            Document::Walkthrough(walkthrough) => {
+                walkthrough.first_moment().map_or_else(|| Ok(Session::from_run(Run::newcomer())?), Step::open)?
+            }
             Document::Table(table) => Session::from_run(table.settings().at_start(0))?,
         };
         self.notice = None;

@@ -125,7 +125,7 @@ impl Page {
     /// Shows a search result. The run stays as it is, even for a rule of the other protocol.
     pub(super) fn show_search_target(&mut self, target: Target, environment: &mut dyn PageEnvironment) {
         if self.session().is_none() && !matches!(target, Target::Term(_)) {
-            self.begin_run(Run::newcomer().into_new_sandbox(), environment);
+            self.begin_run(Run::newcomer(), environment);
         }
         match target {
             Target::Term(glossary_number) => {

@@ -17,12 +17,12 @@ use crate::sim::{Command, FlightName, Placed, Sim};
 /// `RunNow` command at time 0. It must not stop inside an event (`tasks`), or have scheduled actions (`plans`) or
 /// chapters.
 pub fn is_by_hand(run: &Run) -> bool {
-    let mut initial_run = run.at_start(run.seed).into_new_sandbox();
+    let mut initial_run = run.at_start(run.seed).into_new_run();
     initial_run.title.clear();
     let is_manual_event = |(step, action): (u64, &Placed)| {
         (action.step, action.at_us) == (step, 0) && matches!(action.command, Command::RunNow { .. })
     };
-    initial_run == Run::newcomer().into_new_sandbox()
+    initial_run == Run::newcomer()
         && (0..).zip(&run.commands).all(is_manual_event)
         && run.position <= run.commands.len() as u64
         && (run.tasks, run.playhead_us) == (0, 0)
@@ -32,7 +32,7 @@ pub fn is_by_hand(run: &Run) -> bool {
 
 /// The election in a URL fragment, or a new one if that is empty. `None` if the fragment has anything else.
 pub fn open(fragment: &str) -> Option<Session> {
-    let run = if fragment.is_empty() { Run::newcomer().into_new_sandbox() } else { single_run(fragment)? };
+    let run = if fragment.is_empty() { Run::newcomer() } else { single_run(fragment)? };
     let mut session = Session::from_run(Some(run).filter(is_by_hand)?).ok()?;
     // The sender of the link may have stepped back first. Replay to the end and return, so that the later steps are
     // listed too.

@@ -723,7 +723,7 @@ const VARIANTS: [(Variant, wire::Variant); 22] = [
 /// rules](wire::Scenario::behaviour).
 fn options_in(settings: &wire::Classic, behaviour: u16) -> RuleOptions {
     let disabled_rules = RULES.iter().filter(|(_, name)| settings.off.contains(name));
-    let mut options: RuleOptions = disabled_rules.map(|(rule, _)| *rule).collect();
+    let mut options = RuleOptions::ORIGINAL.without(disabled_rules.map(|(rule, _)| *rule));
     options.set_pipelining(settings.pipelining);
     VARIANTS.iter().for_each(|(variant, name)| options.set_variant(*variant, settings.variants.contains(name)));
     options.set_quorum(settings.quorum.as_ref().map(|quorum| Quorum::new(quorum.election, quorum.commit)));

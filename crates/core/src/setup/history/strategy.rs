@@ -373,7 +373,7 @@ fn empty_run(table: &Table, batch_size: u8) -> Option<Run> {
     let LinkConditions { latency_min_us, latency_max_us, .. } = settings.links;
     run.links = LinkConditions { latency_min_us, latency_max_us, ..LinkConditions::default() };
     run.names = node_names(table);
-    Some(run.into_new_run())
+    Some(run)
 }
 
 /// Plays a plan, and then applies the table's timeouts and faults. `None` unless the run ends in the state of `goals`.

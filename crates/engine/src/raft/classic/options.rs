@@ -14,12 +14,11 @@ use crate::raft::voters::Voters;
 /// Opening a stored run replays it, so a correction to the rules would change its result. Each correction therefore
 /// gets a new number, and a stored run keeps the number that it was recorded with. KRaft's revisions share the
 /// numbering; see [`Behaviour`](crate::raft::kraft::Behaviour).
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Revision {
     /// `behaviour` 1 and 2: a leader never lowers matchIndex, so it cannot repair a follower that has lost entries.
     /// The follower lacks them until the next election, and with pipelining the leader resends them in a growing number
     /// of requests. Nothing else differs between the revisions.
-    #[default]
     Original,
     /// `behaviour` 3: a leader resends the entries that a follower has lost.
     Repairing,
@@ -29,10 +28,7 @@ pub enum Revision {
 }
 
 /// The disabled rules, the variants, the quorum sizes, the use of pipelining and the revision of the rules.
-///
-/// The default is standard Raft with pipelining, under [`Revision::Original`]. This default must not change, because it
-/// applies to stored runs that omit these options.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct RuleOptions {
     /// One bit for each [`Rule`].
     disabled: u32,
@@ -45,6 +41,19 @@ pub struct RuleOptions {
 }
 
 impl RuleOptions {
+    /// Standard Raft under the current revision, without pipelining.
+    pub const CURRENT: Self =
+        Self { disabled: 0, variants: 0, quorum: None, awaits_response: true, revision: Revision::Repairing };
+    /// Standard Raft as release 1.0 simulated it, with pipelining. It is for runs that must stay as they were generated.
+    pub const ORIGINAL: Self = Self { awaits_response: false, revision: Revision::Original, ..Self::CURRENT };
+
+    /// The same options, with these rules disabled too.
+    #[must_use]
+    pub fn without(mut self, rules: impl IntoIterator<Item = Rule>) -> Self {
+        rules.into_iter().for_each(|rule| self.set(rule, true));
+        self
+    }
+
     /// Whether a rule is disabled.
     #[must_use]
     #[inline]
@@ -168,15 +177,6 @@ impl RuleOptions {
     }
 }
 
-impl FromIterator<Rule> for RuleOptions {
-    /// Creates options in which the given rules are disabled. All other options have their default values.
-    fn from_iter<I: IntoIterator<Item = Rule>>(rules: I) -> Self {
-        let mut options = Self::default();
-        rules.into_iter().for_each(|rule| options.set(rule, true));
-        options
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -185,7 +185,7 @@ mod tests {
     fn each_rule_has_the_number_of_its_position() {
         for (position, rule) in Rule::ALL.into_iter().enumerate() {
             assert_eq!(rule as usize, position);
-            assert_eq!(RuleOptions::from_iter([rule]).iter().collect::<Vec<_>>(), [rule]);
+            assert_eq!(RuleOptions::CURRENT.without([rule]).iter().collect::<Vec<_>>(), [rule]);
         }
     }
 }

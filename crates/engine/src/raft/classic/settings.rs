@@ -47,7 +47,7 @@ pub enum Reads {
 
 /// Optional extensions to Figure 2. They are unrelated to [`Rule`], which lists the required rules that a user can
 /// disable.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Rules {
     /// PreVote: a node asks whether it could win before it increments its term (dissertation §9.6). A voter that has
     /// heard from a leader within the minimum election timeout rejects the request.
@@ -59,6 +59,11 @@ pub struct Rules {
     pub no_op: bool,
     /// A leader without an entry from its own term appends a no-op entry once a read or a membership change needs one.
     pub no_op_on_demand: bool,
+}
+
+impl Rules {
+    /// No extension, as in Figure 2.
+    pub const NONE: Self = Self { pre_vote: false, check_quorum: false, no_op: false, no_op_on_demand: false };
 }
 
 /// The settings that all nodes of a Raft cluster share. Timeouts are whole milliseconds.
@@ -75,7 +80,7 @@ pub struct ClassicSettings {
     pub backtracking: Backtracking,
     /// What a candidate does once it has too many rejections to win.
     pub refused: WhenRefused,
-    /// The optional extensions: PreVote, CheckQuorum and the no-op entry. All are off by default.
+    /// The optional extensions: PreVote, CheckQuorum and the no-op entry. By default, only the no-op on demand is on.
     pub rules: Rules,
     /// The nodes that are not in the initial configuration, and join only through a membership change.
     pub newcomers: ReplicaSet,
@@ -108,7 +113,7 @@ impl Default for ClassicSettings {
             batch: 16,
             backtracking: Backtracking::default(),
             refused: WhenRefused::default(),
-            rules: Rules::default(),
+            rules: Rules { no_op_on_demand: true, ..Rules::NONE },
             newcomers: ReplicaSet::default(),
             snapshot_every: 0,
             snapshot_keep: 0,
@@ -117,12 +122,24 @@ impl Default for ClassicSettings {
             reads: Reads::default(),
             lease_drift_percent: 10,
             sessions_max: 8,
-            options: RuleOptions::default(),
+            options: RuleOptions::CURRENT,
         }
     }
 }
 
 impl ClassicSettings {
+    /// The default settings without the no-op on demand, so that a log has only the entries that a script writes.
+    #[must_use]
+    pub fn figure_2() -> Self {
+        Self { rules: Rules::NONE, ..Self::default() }
+    }
+
+    /// The default settings of release 1.0, for runs that must stay as they were generated.
+    #[must_use]
+    pub fn original() -> Self {
+        Self { options: RuleOptions::ORIGINAL, ..Self::figure_2() }
+    }
+
     /// Whether a rule is enabled.
     #[must_use]
     #[inline]

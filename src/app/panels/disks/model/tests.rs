@@ -19,7 +19,7 @@ fn wait(session: &mut Session, us: u64) {
 }
 
 fn elected(family: Family, seed: u64) -> (Session, ReplicaId) {
-    let mut session = Session::from_run(Run::newcomer().under(family).into_new_run().at_start(seed)).unwrap();
+    let mut session = Session::from_run(Run::newcomer().under(family).at_start(seed)).unwrap();
     wait(&mut session, 15_000_000);
     let leader = session.leader().unwrap().0;
     (session, leader)

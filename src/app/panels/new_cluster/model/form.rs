@@ -46,7 +46,7 @@ impl NewCluster {
     /// Proposes the current cluster with another seed and the standard rules.
     pub fn propose(&mut self, mut current_run: Run, seed: u64) {
         current_run.seed = seed;
-        let mut run = current_run.into_new_sandbox();
+        let mut run = current_run.into_new_run();
         run.protocol.clear_changes();
         self.update(NewClusterMsg::Choose(Some(Box::new(run))));
     }

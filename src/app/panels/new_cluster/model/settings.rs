@@ -415,5 +415,5 @@ pub fn cluster(family: Family, nodes: u8, network: Network, seed: u64) -> Run {
         // A dynamic quorum allows voters to be added and removed, as in current Kafka clusters.
         kraft.voters_from = VoterSource::Log;
     }
-    run.into_new_sandbox()
+    run
 }

@@ -185,7 +185,7 @@ mod tests {
         for protocol in protocols() {
             let (mut seen_edges, mut random) = (Vec::new(), 1_u64);
             for seed in 1..=12 {
-                let mut session = Session::from_run(Run::new(protocol.clone(), 3, seed).into_new_run()).unwrap();
+                let mut session = Session::from_run(Run::new(protocol.clone(), 3, seed)).unwrap();
                 for step in 0..1_500 {
                     // A Lehmer generator. Every 25th step tries a random command in place of the next event.
                     random = random * 75 % 65_537;

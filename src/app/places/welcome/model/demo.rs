@@ -50,7 +50,7 @@ fn perform(session: &mut Session, action: ClusterAction) {
 impl Default for Demo {
     /// It starts with the client's write on its way to the leader.
     fn default() -> Self {
-        let mut session = Session::from_run(Run::newcomer().into_new_run()).expect("a valid run");
+        let mut session = Session::from_run(Run::newcomer()).expect("a valid run");
         session.elect(ReplicaId(0));
         while session.has_messages_in_flight() && session.step() {}
         perform(&mut session, ClusterAction::Write);

@@ -58,7 +58,7 @@ fn each_slower_variant_shows_its_harm_in_its_experiment() {
     {
         let (mut design, measure) = RuleChange { name: variant.name(), ..RuleChange::default() }.cost_experiment();
         design.trials = if matches!(measure, Measure::Terms) { 1_000 } else { 200 };
-        let mut report = Report::new(Study::of(&Run::of(Family::PAPER).into_new_run(), design).unwrap());
+        let mut report = Report::new(Study::of(&Run::of(Family::PAPER), design).unwrap());
         assert_eq!(report.advance(u64::MAX), Ok(true));
         let mean = |(_, trials)| {
             let all = ranked(trials, measure);

@@ -192,7 +192,7 @@ impl WhatIf {
             return;
         }
         let (design, measure) = self.rule_change.cost_experiment();
-        let base_run = Run::of(self.rule_change.family(current_family)).into_new_run();
+        let base_run = Run::of(self.rule_change.family(current_family));
         // An experiment belongs to the tab that is selected when it starts, and the user may have moved to another.
         let selected_tab = std::mem::replace(&mut self.tab, Tab::Rule);
         self.error = self.run_experiment(&base_run, design, environment).err().as_ref().map(error);

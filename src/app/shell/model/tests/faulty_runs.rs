@@ -13,7 +13,7 @@ pub const ROUNDS: u64 = 4;
 pub fn settled_run(family: Family, seed: u64) -> Session {
     let mut run = Run::of(family).at_start(seed);
     run.replicas = 5;
-    let mut session = Session::from_run(run.into_new_run()).unwrap();
+    let mut session = Session::from_run(run).unwrap();
     session.seek(200);
     session
 }

@@ -4,6 +4,7 @@
 use super::tab::{BrowserTab, run_link};
 use crate::app::shell::model::message::PageMsg;
 use crate::app::stage::saved_runs::model::current;
+use crate::raft::Family;
 use crate::scenario::Run;
 use crate::session::Session;
 use crate::text::{Notice, current_language};
@@ -59,7 +60,7 @@ fn what_a_mail_or_a_chat_appends_is_ignored_but_a_letter_or_a_line_break_within_
 #[test]
 fn names_of_any_kind_survive_a_relay_that_escapes_the_link() {
     let names = ["50% & up", "a+b=c?#/", "节点 ①", "👩‍👩‍👧‍👦"];
-    let mut run = Run::default().resized(4);
+    let mut run = Run::of(Family::KRaft).resized(4);
     run.names = names.map(String::from).into();
     let link = Session::from_run(run).unwrap().run().to_link();
     let escaped = link.replace('.', "%2E").replace('-', "%2D").replace('_', "%5F");

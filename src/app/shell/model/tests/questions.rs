@@ -133,7 +133,7 @@ fn the_answer_stops_at_the_win_or_where_the_sender_chose() {
 #[test]
 fn a_question_about_an_idle_cluster_or_between_two_tasks_also_ends() {
     for (family, seek) in [(Family::PAPER, 200), (Family::KAFKA, 3)] {
-        let mut session = Session::from_run(Run::of(family).into_new_run()).unwrap();
+        let mut session = Session::from_run(Run::of(family)).unwrap();
         session.seek(seek);
         session.step_task();
         let mut sender = BrowserTab::open(&format!("#{}", session.run().to_link()));
@@ -153,7 +153,7 @@ fn leaders(sim: &Sim) -> Vec<(ReplicaId, u32)> {
 /// A run in which several nodes time out together, some with an outdated log.
 fn contested_run(seed: u64) -> Session {
     let random = &mut Random::new(seed);
-    let mut session = Session::from_run(Run::of(random.pick(&Family::ALL)).at_start(seed).into_new_run()).unwrap();
+    let mut session = Session::from_run(Run::of(random.pick(&Family::ALL)).at_start(seed)).unwrap();
     for _ in 0..12 {
         let replica = ReplicaId(random.pick(&[0, 1, 2, 3, 4]));
         let timeout = session.sim().campaign(replica).map(|event| Command::RunNow { event });
@@ -253,7 +253,7 @@ fn answered(session: &Session) -> BrowserTab {
 #[test]
 fn a_write_that_is_in_no_log_yet_ends_at_its_commit() {
     for (family, has_client) in Family::ALL.into_iter().flat_map(|family| [(family, false), (family, true)]) {
-        let mut session = Session::from_run(Run::of(family).into_new_run()).unwrap();
+        let mut session = Session::from_run(Run::of(family)).unwrap();
         assert!(session.elect(ReplicaId(0)));
         if has_client {
             session.act(Command::AddClient { options: ClientOptions::default() }).unwrap();

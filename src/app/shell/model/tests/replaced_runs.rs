@@ -46,7 +46,7 @@ const WAYS_TO_OPEN: [(&str, Opener); 10] = [
     }),
     ("a followed link", |tab, seed| tab.follow(&format!("#{}", run_link(seed)))),
     ("the address bar", |tab, seed| tab.enter(&format!("#{}", run_link(seed)))),
-    ("a new cluster", |tab, seed| tab.send(Effect::Begin(Box::new(Run::newcomer().at_start(seed).into_new_run())))),
+    ("a new cluster", |tab, seed| tab.send(Effect::Begin(Box::new(Run::newcomer().at_start(seed))))),
     ("the list of saved runs", |tab, seed| {
         let id = save_elsewhere(tab, seed).page().runs.id().unwrap().to_owned();
         tab.send(Effect::Show(Overlay::Screen(Screen::Lessons)));

@@ -255,7 +255,7 @@ fn share_and_a_reload_keep_the_changed_rule_and_ask_for_its_verdict_again() {
         let rule = RuleChange { name: ProtocolSettings::rules(family).pop().unwrap(), ..RuleChange::default() };
         let variant = RuleChange { name: "longest_log_wins", ..RuleChange::default() };
         for rule_change in [rule, variant, RuleChange { name: QUORUM, nodes: 7, quorum: Quorum::new(3, 2) }] {
-            let mut tab = BrowserTab::open(&format!("#{}", Run::of(family).into_new_run().to_link()));
+            let mut tab = BrowserTab::open(&format!("#{}", Run::of(family).to_link()));
             tab.send(PageMsg::WhatIf(WhatIfMsg::Choose(rule_change)));
             let unanswered = BrowserTab::open(&tab.shared());
             assert_eq!(

@@ -83,7 +83,7 @@ fn disturb(session: &mut Session, nodes: &[ReplicaId], random: &mut Random) {
 
 fn random_run(seed: u64, random: &mut Random) -> Session {
     let run = Run::newcomer().at_start(seed).under(random.pick(&Family::ALL));
-    let mut session = Session::from_run(run.into_new_run()).unwrap();
+    let mut session = Session::from_run(run).unwrap();
     let nodes: Vec<_> = session.sim().ids().collect();
     for _ in 0..6 {
         wait(&mut session, random.pick(&[50, 400, 3_000]));

@@ -8,7 +8,7 @@ use crate::app::stage::cluster::view::placement::StageArea;
 use crate::app::stage::cluster::view::scene::scene;
 use crate::app::stage::node_table::view::columns::SlotState;
 use crate::app::stage::node_table::view::run::{TableOptions, node_table};
-use crate::raft::{ReplicaId, Verdict};
+use crate::raft::{Family, ReplicaId, Verdict};
 use crate::report::costs::{Costs, costs};
 use crate::report::export::lines;
 use crate::report::fields;
@@ -23,7 +23,7 @@ fn a_log_that_differs_from_the_leaders_is_marked() {
     // Node 1 is about to win with the longer history; node 3 holds records that it does not have.
     let start = |log: &[u32], voted| Start { log: log.to_vec(), epoch: 4, voted, ..Start::default() };
     let starts = vec![start(&[1, 1, 3], Some(ReplicaId(0))), start(&[1, 1, 3], None), start(&[1, 1, 2, 2], None)];
-    let mut run = Run::default().resized(3);
+    let mut run = Run::of(Family::KRaft).resized(3);
     run.starts = starts;
     let mut session = Session::from_run(run).expect("it opens");
     while session.leader().is_none() {
@@ -40,7 +40,7 @@ fn a_log_that_differs_from_the_leaders_is_marked() {
 }
 
 fn session(replicas: u8, seed: u64) -> Session {
-    Session::from_run(Run::default().resized(replicas).at_start(seed)).expect("it opens")
+    Session::from_run(Run::of(Family::KRaft).resized(replicas).at_start(seed)).expect("it opens")
 }
 
 #[test]

@@ -43,8 +43,7 @@ fn other_protocol_settings(session: &Session) -> Run {
     let needs_dynamic_quorum = !spare_nodes.is_empty()
         || base.extensions.reserve_nodes > 0
         || actions.any(|action| matches!(action, Command::ChangeMembers { .. }));
-    let mut settings =
-        if needs_dynamic_quorum { with_protocol(base, family) } else { base.under(family).into_new_run() };
+    let mut settings = if needs_dynamic_quorum { with_protocol(base, family) } else { base.under(family) };
     settings.protocol.set_non_voters(spare_nodes);
     settings
 }

@@ -378,7 +378,7 @@ impl Runs {
     }
 
     fn show_default_run(&mut self, is_guest: bool) {
-        let session = Session::from_run(Run::newcomer().into_new_sandbox()).expect("the default cluster is valid");
+        let session = Session::from_run(Run::newcomer()).expect("the default cluster is valid");
         self.set_current(OpenRun { session: Box::new(session), is_guest, save_state: SaveState::default() });
     }
 

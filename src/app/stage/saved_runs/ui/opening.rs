@@ -45,7 +45,7 @@ pub fn bad_link(
     on_begin: &Callback<Box<Run>>,
 ) -> Html {
     let (heading, explanation) = language().invalid_link(error);
-    let start_default_run = on_begin.reform(|_: MouseEvent| Box::new(Run::newcomer().into_new_sandbox()));
+    let start_default_run = on_begin.reform(|_: MouseEvent| Box::new(Run::newcomer()));
     html! {
         <div role="alert">
             <h1 class="headline" tabindex="-1">{ heading }</h1>

@@ -227,7 +227,7 @@ fn a_resignation_is_named_instead_of_an_unrelated_move() {
 #[test]
 fn runs_with_the_same_results_have_headlines_about_the_same_one() {
     for seed in seeds(100) {
-        let mut sandbox = Sandbox::linked(&Run::newcomer().at_start(seed).into_new_sandbox());
+        let mut sandbox = Sandbox::linked(&Run::newcomer().at_start(seed));
         sandbox.click("Force timeout, 1, Deliver all, Partition, 1, Split, Write");
         while leaders(sandbox.session()).len() < 2 {
             sandbox.click("Step");

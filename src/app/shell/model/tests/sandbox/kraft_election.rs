@@ -57,13 +57,13 @@ fn the_usual_cluster_elects_a_leader_without_a_rival_and_switches_back_to_the_us
     assert_eq!(names.iter().filter(|name| name.ends_with("timed out")).count(), 1);
 
     sandbox.visit.send(PageMsg::SwitchProtocol(Family::PAPER));
-    assert_eq!(sandbox.visit.page.cluster_for_new_run(), Run::newcomer().into_new_sandbox());
+    assert_eq!(sandbox.visit.page.cluster_for_new_run(), Run::newcomer());
 }
 
 #[test]
 fn a_cluster_of_the_users_choice_keeps_its_seed_in_both_protocols() {
     for run in [Run::newcomer().at_start(99), Run::newcomer().resized(3)] {
-        let mut sandbox = Sandbox::linked(&run.clone().into_new_sandbox());
+        let mut sandbox = Sandbox::linked(&run.clone().into_new_run());
         for family in [Family::KAFKA, Family::PAPER] {
             sandbox.visit.send(PageMsg::SwitchProtocol(family));
             assert_eq!(sandbox.session().base().seed, run.seed);

@@ -183,7 +183,7 @@ fn each_option_of_all_settings_starts_a_run_whose_stage_names_it() {
 
 #[test]
 fn lease_reads_come_and_go_with_check_quorum() {
-    let base = Run::newcomer().into_new_run();
+    let base = Run::newcomer();
     let index_of = |name| fields(Family::PAPER).position(|field| field.path.ends_with(name)).unwrap();
     let lease = language().setting_options("protocol.classic.reads").iter().position(|&name| name == "lease").unwrap();
     let form = Draft::of_run(&base).with_text(index_of(".reads"), lease.to_string());
@@ -197,7 +197,7 @@ fn lease_reads_come_and_go_with_check_quorum() {
 
 #[test]
 fn a_run_that_is_not_raft_is_not_also_called_raft_with_an_option() {
-    let mut run = RunOption::PreVote.toggled_in(&Run::newcomer().into_new_run());
+    let mut run = RunOption::PreVote.toggled_in(&Run::newcomer());
     run.protocol.switch("one_vote", /* is_on */ false);
     assert_eq!(Sandbox::linked(&run).stage_notice(), "not Raft: 1 rule disabled\nwith PreVote");
 }

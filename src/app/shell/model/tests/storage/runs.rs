@@ -10,6 +10,7 @@ use crate::app::stage::run::model::branch_message::BranchMsg;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::saved_runs::model::current::RunsMsg;
 use crate::app::stage::saved_runs::model::store;
+use crate::raft::Family;
 use crate::scenario::Run;
 use crate::seeds::cases;
 use crate::text::Notice;
@@ -130,7 +131,7 @@ fn an_invalid_backup_is_rejected() {
 fn edits_to_a_shared_run_survive_a_reload() {
     let edits: [fn(&mut Visit); 2] = [|tab| tab.toggle(1), |tab| _ = tab.send(Effect::Rename("mine".into()))];
     for edit in edits {
-        let mut tab = Visit::at(&Origin::default(), &Run::default().to_link());
+        let mut tab = Visit::at(&Origin::default(), &Run::of(Family::KRaft).to_link());
         edit(&mut tab);
         let before = tab.branches();
         tab.reload();

@@ -485,7 +485,7 @@ fn places(visitor: &Visitor) -> Vec<Press> {
 }
 
 fn links(_: &Visitor) -> Vec<Press> {
-    let mut question = Run::newcomer().at_start(100).into_new_sandbox();
+    let mut question = Run::newcomer().at_start(100);
     question.chapters.push(Chapter { text: note_of(&question), ..Chapter::default() });
     let homework = Assignment::new(&["2".to_owned()], &[], 482_913).unwrap().code();
     let urls = [

@@ -73,6 +73,24 @@ fn a_recording_keeps_its_commit_indexes_or_says_so() {
 }
 
 #[test]
+fn entries_that_a_real_log_shows_as_committed_stay_committed() {
+    for name in ["etcd-3.1", "etcd-3.4", "etcd-json", "etcd-text"] {
+        let mut committed_count = 0;
+        at_each_moment(&joined(name), 1, |replay, Simulation { session, remarks }| {
+            let shown = replay.minds().iter().filter_map(|node| node.commit).max().unwrap_or(0);
+            let skipped = remarks.iter().find_map(|remark| match remark {
+                Remark::Renumbered(first_index) => Some(first_index - 1),
+                _ => None,
+            });
+            let committed = skipped.unwrap_or(0) + session.sim().committed_log().end_offset();
+            assert!(committed >= shown, "{name} at {}: {committed} of {shown}, {remarks:?}", replay.position());
+            committed_count += usize::from(shown > 0);
+        });
+        assert!(committed_count > 0, "{name}");
+    }
+}
+
+#[test]
 fn a_commit_index_is_kept_although_no_line_shows_an_entry() {
     let log = r#"{"node":1,"role":"leader","term":3,"commit":250}
         {"node":2,"role":"follower","term":3,"commit":249}

@@ -92,9 +92,9 @@ fn settings(trace: &Trace) -> Run {
     })
 }
 
-/// A node's commit index, if the replay shows it.
+/// The highest index that a node is known to have committed. It may have committed more since it logged that.
 fn commit_index(replay: &Replay, id: ReplicaId) -> Option<u64> {
-    replay.minds()[id.index()].commit.filter(|_| replay.shows_replication())
+    replay.minds()[id.index()].commit
 }
 
 /// The last index of a node's log, which is at least its commit index.

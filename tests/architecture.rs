@@ -109,9 +109,13 @@ fn is_test(attributes: &[syn::Attribute]) -> bool {
     attributes.iter().any(is_it)
 }
 
-/// The protocols that a file names outside its tests.
+/// The protocols that a file names outside its tests. A variant of `Family` only says which protocol a run has, and is
+/// allowed everywhere.
 #[derive(Default)]
-struct Protocols(BTreeSet<String>);
+struct Protocols {
+    names: BTreeSet<String>,
+    is_after_family: bool,
+}
 
 impl Protocols {
     /// Names within a macro, which is not parsed.
@@ -140,8 +144,9 @@ impl<'ast> Visit<'ast> for Protocols {
 
     fn visit_ident(&mut self, ident: &'ast syn::Ident) {
         let name = ident.to_string();
-        if is_protocol(&name) {
-            self.0.insert(name);
+        let is_variant_of_family = std::mem::replace(&mut self.is_after_family, name == "Family");
+        if is_protocol(&name) && !is_variant_of_family {
+            self.names.insert(name);
         }
     }
 }
@@ -349,7 +354,7 @@ fn faults(module: &str, here: &[&str], source: &str) -> Vec<String> {
     protocols.visit_file(&file);
     let is_under = |known: &&[&str]| place.starts_with(known);
     if !NAMES_PROTOCOLS.iter().any(is_under) && !DECLARES_PROTOCOLS.contains(&place) {
-        faults.extend(protocols.0.iter().map(|name| format!("{module} names the protocol {name}")));
+        faults.extend(protocols.names.iter().map(|name| format!("{module} names the protocol {name}")));
     }
     if paths.floats > 0 && EXACT.contains(&module) && !is_real_time {
         faults.push(format!("{module} uses floating-point numbers"));

@@ -139,7 +139,7 @@ pub(crate) fn run(args: &Args, output: &mut Output) -> Result<Verdict> {
             let mut document = Document::open(path)?;
             (document.design.take().unwrap_or_default(), document.into_session()?.run())
         }
-        None => (Design::default(), Run::of(Family::PAPER)),
+        None => (Design::default(), Run::of(Family::Classic)),
     };
     // Options override the values from an experiment's link.
     design.preset = args.preset.unwrap_or(design.preset);

@@ -144,7 +144,7 @@ fn load_table(logs: &[String], source: Option<&Path>) -> Result<Table> {
         return Document::open(source)?.into_table();
     }
     ensure!(logs.len() <= REPLICAS_MAX.into(), "a cluster has at most {REPLICAS_MAX} nodes");
-    let mut table = Table::empty(&Run::of(Family::PAPER));
+    let mut table = Table::empty(&Run::of(Family::Classic));
     table.rows = vec![Row::default(); logs.len()];
     table.rows.iter_mut().zip(logs).for_each(|(row, log)| row.set(Column::Log, log));
     Ok(table)

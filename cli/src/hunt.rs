@@ -7,10 +7,10 @@
 use crate::output::{Output, Verdict, new_progress_bar};
 use crate::scenario::violations;
 use anyhow::{Context, Result};
-use clap::builder::PossibleValuesParser;
+use clap::builder::{PossibleValuesParser, TypedValueParser};
 use raftwerk::hunt::{Bounds, ExhaustiveSearch, RandomSearch, SearchCriteria, minimal_cluster};
 use raftwerk::internal::report::action_explanations;
-use raftwerk::raft::{Family, ProtocolSettings, Quorum};
+use raftwerk::raft::{Family, ProtocolSettings, Quorum, RuleChange};
 use raftwerk::scenario::Run;
 use raftwerk::session::Session;
 use serde_json::{Value, json};
@@ -43,7 +43,7 @@ pub(crate) struct Args {
     all: bool,
     /// Disable a protocol rule, or use a rule variant
     #[arg(long, visible_alias = "change", value_name = "RULE", value_parser = rule_parser())]
-    off: Option<String>,
+    off: Option<RuleChange>,
     /// Use separate election and commit quorum sizes in Raft
     #[arg(long, value_name = "ELECTION,COMMIT", value_parser = parse_pair::<u8>, conflicts_with = "all")]
     quorum: Option<(u8, u8)>,
@@ -58,8 +58,10 @@ pub(crate) struct Args {
     seed: u64,
 }
 
-fn rule_parser() -> PossibleValuesParser {
-    Family::ALL.into_iter().flat_map(ProtocolSettings::possible_changes).collect::<BTreeSet<_>>().into()
+fn rule_parser() -> impl TypedValueParser<Value = RuleChange> {
+    let changes = Family::ALL.into_iter().flat_map(ProtocolSettings::possible_changes);
+    let names = PossibleValuesParser::new(changes.map(RuleChange::name).collect::<BTreeSet<_>>());
+    names.map(|name| RuleChange::named(&name).expect("the name of a change"))
 }
 
 /// Reads two numbers with a comma between them.
@@ -72,13 +74,13 @@ pub(crate) fn parse_pair<T: std::str::FromStr>(text: &str) -> Result<(T, T), &'s
 /// The cluster that `--quorum` describes.
 fn quorum_cluster(args: &Args) -> Result<Option<Run>> {
     let Some((election, commit)) = args.quorum else { return Ok(None) };
-    let mut run = Run::of(Family::PAPER);
+    let mut run = Run::of(Family::Classic);
     run.replicas = args.nodes;
     run.protocol.set_quorum(Quorum::new(election, commit));
     // The search applies `--off` by itself. This copy only checks that the rule fits the cluster.
     let mut changed_run = run.clone();
     anyhow::ensure!(
-        args.off.as_ref().is_none_or(|rule| changed_run.protocol.apply_change(rule)),
+        args.off.is_none_or(|change| changed_run.protocol.apply_change(change)),
         "--quorum needs a rule of Raft"
     );
     changed_run.validate()?;
@@ -120,7 +122,11 @@ fn search_randomly(args: &Args, cluster: Option<&Run>) -> Report {
     let (run_count, event_count, found_run) = (AtomicU64::new(0), AtomicU64::new(0), OnceLock::new());
     let search_from_seed = |seed: u64| {
         let mut random_search = RandomSearch::new(
-            SearchCriteria { cluster: cluster.cloned(), rule_change: args.off.clone(), ..SearchCriteria::default() },
+            SearchCriteria {
+                cluster: cluster.cloned(),
+                rule_change: args.off.map(|change| change.name().to_owned()),
+                ..SearchCriteria::default()
+            },
             seed,
         );
         while found_run.get().is_none() && start.elapsed().as_secs() < args.seconds {
@@ -155,10 +161,8 @@ fn search_randomly(args: &Args, cluster: Option<&Run>) -> Report {
 /// Explores every order of events on three nodes, within two terms, one write and one restart. Returns `None` if the
 /// protocol does not have the rule that `--off` names.
 fn search_exhaustively(args: &Args, family: Family) -> Option<Report> {
-    let mut search = ExhaustiveSearch::of(
-        minimal_cluster(family, args.off.as_deref())?,
-        Bounds { epochs: 2, writes: 1, restarts: 1 },
-    );
+    let mut search =
+        ExhaustiveSearch::of(minimal_cluster(family, args.off)?, Bounds { epochs: 2, writes: 1, restarts: 1 });
     let (start, progress_bar) = (Instant::now(), new_progress_bar(args.seconds));
     let status =
         |search: &ExhaustiveSearch| format!("{family:?}: {} states up to depth {}", search.states(), search.depth());

@@ -89,7 +89,7 @@ pub fn history(nodes: NodeStatesValue) -> Result<HistoryValue, JsValue> {
         }
         row
     };
-    let mut table = Table::empty(&Run::of(Family::PAPER));
+    let mut table = Table::empty(&Run::of(Family::Classic));
     table.rows = nodes.into_iter().map(row).collect();
     to_js(&crate::report::history(&table, &mut |_| ()))
 }

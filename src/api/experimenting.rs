@@ -21,7 +21,7 @@ impl Experimenter {
     pub fn new(design: &JsValue, scenario: &JsValue) -> Result<Self, JsValue> {
         let design: Design = from_js("options", design)?;
         let base_run = if scenario.is_undefined() {
-            Ok(Run::of(Family::PAPER))
+            Ok(Run::of(Family::Classic))
         } else {
             run_from_wire(from_js::<v1::Scenario>("scenario", scenario)?)
         };

@@ -57,15 +57,16 @@ impl Hunter {
         let condition =
             condition.map(|goal| goal.counted_from(first_index).ok_or_else(zero_index_error)).transpose()?;
         let families = family.map_or(Family::ALL.to_vec(), |family| vec![family]);
-        if let Some(rule_change) = &rule_change
-            && !families.into_iter().flat_map(ProtocolSettings::possible_changes).any(|rule| rule == rule_change)
-        {
-            return Err(error(Code::NoSuch.name(), "off", &format!("there is no rule “{rule_change}”")));
-        }
-        // The given cluster must remain valid under the changed rule.
-        if let (Some(mut changed_cluster), Some(rule_change)) = (cluster.clone(), &rule_change) {
-            changed_cluster.protocol.apply_change(rule_change);
-            changed_cluster.validate().map_err(|error| input_error(&error))?;
+        if let Some(name) = &rule_change {
+            let mut changes = families.into_iter().flat_map(ProtocolSettings::possible_changes);
+            let change = changes
+                .find(|change| change.name() == name)
+                .ok_or_else(|| error(Code::NoSuch.name(), "off", &format!("there is no rule “{name}”")))?;
+            // The given cluster must remain valid under the changed rule.
+            if let Some(mut changed_cluster) = cluster.clone() {
+                changed_cluster.protocol.apply_change(change);
+                changed_cluster.validate().map_err(|error| input_error(&error))?;
+            }
         }
         let seed = seed.map_or(0, |seed| seed.0);
         let criteria = SearchCriteria { cluster, family, rule_change, condition };

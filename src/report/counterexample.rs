@@ -2,7 +2,7 @@
 //! variant.
 
 use crate::hunt::FoundRun;
-use crate::raft::Family;
+use crate::raft::{Family, RuleChange};
 use crate::scenario::Run;
 use crate::session::Session;
 use serde::{Deserialize, Serialize};
@@ -15,15 +15,16 @@ const KRAFT_LINK_FILES: &[&str] = &[include_str!("../../lessons/rules/kraft.json
 
 /// The link to the stored run of a variant or a disabled rule; empty if there is none.
 #[must_use]
-pub fn counterexample_link(family: Family, rule_change: &str) -> &'static str {
-    let files = if family == Family::PAPER { RAFT_LINK_FILES } else { KRAFT_LINK_FILES };
-    let find_link =
-        |links_json: &&'static str| serde_json::from_str::<BTreeMap<&str, &str>>(links_json).ok()?.remove(rule_change);
+pub fn counterexample_link(family: Family, rule_change: RuleChange) -> &'static str {
+    let files = if family == Family::Classic { RAFT_LINK_FILES } else { KRAFT_LINK_FILES };
+    let find_link = |links_json: &&'static str| {
+        serde_json::from_str::<BTreeMap<&str, &str>>(links_json).ok()?.remove(rule_change.name())
+    };
     files.iter().find_map(find_link).unwrap_or_default()
 }
 
 /// The stored run of a variant or a disabled rule, advanced to its violation.
-pub fn stored_counterexample(family: Family, rule_change: &str) -> Option<FoundRun> {
+pub fn stored_counterexample(family: Family, rule_change: RuleChange) -> Option<FoundRun> {
     let mut session = Session::from_run(Run::from_link(counterexample_link(family, rule_change)).ok()??).ok()?;
     // Play until the first violation, or until the run has no actions left.
     while session.sim().violations().is_empty()

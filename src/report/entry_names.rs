@@ -56,7 +56,7 @@ pub fn message_name(session: &Session, message: MessageSummary<AnyKind>) -> Stri
     let is_heartbeat = message.traffic() == Traffic::Heartbeats && !wording::words(session).pulls;
     let name = match message.kind.rpc() {
         _ if is_heartbeat => label!("step-heartbeat"),
-        Some(rpc) => rpc.to_owned(),
+        Some(rpc) => rpc.name().to_owned(),
         None => return label!("inspector-response"),
     };
     if message.verdict == Verdict::Request { name } else { label!("step-response", rpc = name) }

@@ -2,7 +2,7 @@
 
 use super::wording::{self, language};
 use crate::label;
-use crate::raft::{AnyKind, MessageSummary, Records, ReplicaId, Traffic, Value, Verdict};
+use crate::raft::{AnyKind, MessageSummary, Records, ReplicaId, Rpc, Traffic, Value, Verdict};
 use crate::session::Session;
 use crate::sim::{ClientOperation, NetworkMessage, ReplyStatus, TraceEvent, TraceEventKind, client_id};
 use std::collections::BTreeMap;
@@ -11,8 +11,10 @@ use std::collections::BTreeMap;
 const RECENT_REQUESTS: usize = 8;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Rpc {
-    /// The name of the RPC. A reply has the name of its request.
+pub struct MessageName {
+    /// The RPC of the request, or of the request that a reply answers. `None` for a client's message.
+    pub rpc: Option<Rpc>,
+    /// The name of the RPC, or of a client's request.
     pub name: String,
     /// The name with the term and the range of entries, if the message has them: `AppendEntries t2 [3–4]`.
     pub title: String,
@@ -20,7 +22,7 @@ pub struct Rpc {
     pub outcome: Option<String>,
 }
 
-impl Rpc {
+impl MessageName {
     /// `RequestVote t2`, or `RequestVote t2 reply: ✓ granted`.
     #[must_use]
     pub fn line(&self) -> String {
@@ -36,7 +38,7 @@ pub(crate) struct MessageNamer {
     /// `t` for a term, or `e` for an epoch.
     term_prefix: char,
     /// The replies to PreVote and InstallSnapshot, which share their format with replies to other RPCs.
-    reply_names: BTreeMap<MessageId, &'static str>,
+    reply_rpcs: BTreeMap<MessageId, Rpc>,
     /// The number of the first entry of a log: 1 in Raft, and 0 in KRaft.
     first_entry_number: u64,
     /// The key of each client's read or increment, by client and request number.
@@ -72,18 +74,14 @@ pub(crate) fn checked_offset(network_message: &NetworkMessage, from: ReplicaId) 
 /// How many steps are searched for the request of a reply that was delayed because its sender was busy.
 const REQUEST_SEARCH_STEPS: usize = 600;
 
-/// The name of the request that `event` shows on a link, if `reply` can answer it. A vote goes by the voter's own note,
+/// The RPC of the request that `event` shows on a link, if `reply` can answer it. A vote goes by the voter's own note,
 /// because the request that was delivered last may still be in the queue.
-fn answered_request(
-    event: &TraceEvent,
-    link: (ReplicaId, ReplicaId),
-    reply: &MessageSummary<AnyKind>,
-) -> Option<&'static str> {
+fn answered_request(event: &TraceEvent, link: (ReplicaId, ReplicaId), reply: &MessageSummary<AnyKind>) -> Option<Rpc> {
     let is_vote = |summary: &MessageSummary<AnyKind>| summary.traffic() == Traffic::Votes;
-    let (from, name) = match event.kind {
+    let (from, rpc) = match event.kind {
         TraceEventKind::Note(note) if is_vote(reply) && note.ballot().is_some() => {
             let (candidate, _) = note.vote()?;
-            (candidate, if note.is_pre_vote() { Some("PreVote") } else { reply.kind.rpc() })
+            (candidate, if note.is_pre_vote() { Some(Rpc::PreVote) } else { reply.kind.rpc() })
         }
         TraceEventKind::Delivered { from, summary, .. }
             if summary.verdict == Verdict::Request && !is_vote(&summary) && !is_vote(reply) =>
@@ -92,28 +90,28 @@ fn answered_request(
         }
         _ => return None,
     };
-    name.filter(|_| (from, event.replica) == link)
+    rpc.filter(|_| (from, event.replica) == link)
 }
 
 impl MessageNamer {
     /// Prepares to name the messages that were sent at or after a time. It scans the traces for the request of each
     /// reply.
     pub(crate) fn since(session: &Session, since_us: u64) -> Self {
-        let mut reply_names = BTreeMap::new();
+        let mut reply_rpcs = BTreeMap::new();
         let traces = session.traces().rev();
         for (step, trace) in traces.take_while(|(_, trace)| trace.first().is_none_or(|event| event.at_us >= since_us)) {
             for (index, event) in trace.iter().enumerate() {
                 if let TraceEventKind::Sent { to, number, summary, .. } = event.kind
                     && summary.verdict != Verdict::Request
-                    && matches!(summary.kind.rpc(), Some("Vote" | "RequestVote" | "AppendEntries"))
+                    && matches!(summary.kind.rpc(), Some(Rpc::Vote | Rpc::RequestVote | Rpc::AppendEntries))
                 {
                     let earlier_steps = session.traces().rev().skip_while(|&(earlier, _)| earlier >= step);
                     let earlier_events =
                         earlier_steps.take(REQUEST_SEARCH_STEPS).flat_map(|(_, trace)| trace.iter().rev());
-                    let name = (trace[..index].iter().rev().chain(earlier_events))
+                    let rpc = (trace[..index].iter().rev().chain(earlier_events))
                         .find_map(|earlier| answered_request(earlier, (to, event.replica), &summary))
-                        .filter(|name| matches!(*name, "PreVote" | "InstallSnapshot"));
-                    reply_names.extend(name.map(|name| ((event.replica, to, number), name)));
+                        .filter(|rpc| matches!(rpc, Rpc::PreVote | Rpc::InstallSnapshot));
+                    reply_rpcs.extend(rpc.map(|rpc| ((event.replica, to, number), rpc)));
                 }
             }
         }
@@ -124,7 +122,7 @@ impl MessageNamer {
                 .filter(|request| matches!(request.operation, ClientOperation::Read | ClientOperation::Add { .. }));
             request_keys.extend(reads_and_increments.map(|request| ((client, request.number), request.key)));
         }
-        Self { reply_names, request_keys, ..Self::without_history(session) }
+        Self { reply_rpcs, request_keys, ..Self::without_history(session) }
     }
 
     /// A namer that does not look up requests. It cannot tell the reply to a PreVote from that to a RequestVote.
@@ -132,7 +130,7 @@ impl MessageNamer {
         let terminology = wording::words(session);
         Self {
             term_prefix: wording::term_prefix(terminology),
-            reply_names: BTreeMap::new(),
+            reply_rpcs: BTreeMap::new(),
             first_entry_number: terminology.first,
             request_keys: BTreeMap::new(),
             has_numbered_nodes: session.names().is_empty(),
@@ -146,9 +144,9 @@ impl MessageNamer {
     }
 
     /// Names a message of which only the summary is known.
-    pub(crate) fn name_summary(&self, id: MessageId, summary: &MessageSummary<AnyKind>) -> Rpc {
-        let name = self.reply_names.get(&id).copied().or(summary.kind.rpc());
-        let name = name.map_or_else(|| label!("rpc-client"), str::to_owned);
+    pub(crate) fn name_summary(&self, id: MessageId, summary: &MessageSummary<AnyKind>) -> MessageName {
+        let rpc = self.reply_rpcs.get(&id).copied().or(summary.kind.rpc());
+        let name = rpc.map_or_else(|| label!("rpc-client"), |rpc| rpc.name().to_owned());
         let title = if summary.kind.has_term() {
             format!("{name} {}{}", self.term_prefix, summary.epoch)
         } else {
@@ -160,21 +158,23 @@ impl MessageNamer {
             Verdict::Granted if summary.traffic() == Traffic::Votes => Some(label!("rpc-granted")),
             Verdict::Granted | Verdict::Acknowledged => Some(label!("rpc-success")),
         };
-        Rpc { name, title, outcome }
+        MessageName { rpc, name, title, outcome }
     }
 
     /// Names a message by its content, which adds its entries, Kafka's error code, and a client's command or result.
-    pub(crate) fn name_message(&self, id: MessageId, network_message: &NetworkMessage) -> Rpc {
+    pub(crate) fn name_message(&self, id: MessageId, network_message: &NetworkMessage) -> MessageName {
         let (from, to, _) = id;
-        let mut rpc = self.name_summary(id, &network_message.summary());
+        let mut message_name = self.name_summary(id, &network_message.summary());
         match network_message {
             NetworkMessage::Peer(message) if network_message.summary().verdict == Verdict::Refused => {
                 message.fields(from, &mut |name, value| match (name, value) {
-                    ("errorCode", Value::Word(code)) if code != "NONE" => rpc.outcome = Some(format!("✗ {code}")),
-                    ("divergingEpoch", Value::EpochEnd(end)) => {
-                        rpc.outcome = Some(label!("rpc-diverging", epoch = end.epoch, end = end.end_offset));
+                    ("errorCode", Value::Word(code)) if code != "NONE" => {
+                        message_name.outcome = Some(format!("✗ {code}"))
                     }
-                    ("snapshotId", _) => rpc.outcome = Some(format!("✗ {name}")),
+                    ("divergingEpoch", Value::EpochEnd(end)) => {
+                        message_name.outcome = Some(label!("rpc-diverging", epoch = end.epoch, end = end.end_offset));
+                    }
+                    ("snapshotId", _) => message_name.outcome = Some(format!("✗ {name}")),
                     _ => {}
                 });
             }
@@ -187,34 +187,34 @@ impl MessageNamer {
                     } else {
                         format!("[{first_index}–{last_index}]")
                     };
-                    match &mut rpc.outcome {
+                    match &mut message_name.outcome {
                         Some(outcome) => *outcome = format!("✓ {range}"),
-                        None => rpc.title = format!("{} {range}", rpc.title),
+                        None => message_name.title = format!("{} {range}", message_name.title),
                     }
                 }
             }
             NetworkMessage::Request(request) => {
-                rpc.title = request_name(request.operation, request.key, request.value);
+                message_name.title = request_name(request.operation, request.key, request.value);
                 if request.attempt > 0 {
-                    rpc.title = label!("rpc-retry", request = rpc.title.as_str());
+                    message_name.title = label!("rpc-retry", request = message_name.title.as_str());
                 }
-                rpc.name.clone_from(&rpc.title);
+                message_name.name.clone_from(&message_name.title);
             }
             NetworkMessage::Reply(reply) => match reply.status {
-                ReplyStatus::Committed { .. } => rpc.outcome = Some(label!("rpc-committed")),
+                ReplyStatus::Committed { .. } => message_name.outcome = Some(label!("rpc-committed")),
                 ReplyStatus::Declined { leader: Some(leader) } if self.has_numbered_nodes => {
-                    rpc.outcome = Some(label!("rpc-redirect", node = leader.0 + 1));
+                    message_name.outcome = Some(label!("rpc-redirect", node = leader.0 + 1));
                 }
-                ReplyStatus::Declined { .. } => rpc.outcome = Some(label!("rpc-not-leader")),
+                ReplyStatus::Declined { .. } => message_name.outcome = Some(label!("rpc-not-leader")),
                 ReplyStatus::Answered { value, .. } if let Some(&key) = self.request_keys.get(&(to, reply.number)) => {
                     let result = value.map_or_else(|| label!("rpc-no-value"), |value| language().write(key, value));
-                    rpc.outcome = Some(format!("✓ {result}"));
+                    message_name.outcome = Some(format!("✓ {result}"));
                 }
-                ReplyStatus::OutcomeUnknown => rpc.outcome = Some(label!("rpc-unknown")),
+                ReplyStatus::OutcomeUnknown => message_name.outcome = Some(label!("rpc-unknown")),
                 _ => {}
             },
         }
-        rpc
+        message_name
     }
 }
 
@@ -229,9 +229,9 @@ pub(crate) fn request_name(operation: ClientOperation, key: u16, value: u64) -> 
 }
 
 /// The accessible name of a message.
-pub(crate) fn accessible_name(session: &Session, rpc: &Rpc, from: ReplicaId, to: ReplicaId) -> String {
+pub(crate) fn accessible_name(session: &Session, message_name: &MessageName, from: ReplicaId, to: ReplicaId) -> String {
     let (from, to) = (language().who(from), language().who(to));
-    wording::plain(session, &crate::tr!("rpc-from-to", rpc = rpc.line(), from = from, to = to))
+    wording::plain(session, &crate::tr!("rpc-from-to", rpc = message_name.line(), from = from, to = to))
 }
 
 /// Identifies a message by its sender, its receiver and its sequence number on that link.

@@ -5,7 +5,7 @@ use super::answers::{Answerer, Candidacy};
 use super::commit_chance::Chances;
 use super::inputs::told_inputs;
 use crate::explain::{Explanation, Question, QuestionAnswer, Trigger, ask, entry_at, entry_on, explain};
-use crate::raft::{Entry, Fault, QUORUM, ReplicaId, RoleKind, TimerKind, Variant};
+use crate::raft::{Entry, Fault, ReplicaId, RoleKind, RuleChange, TimerKind};
 use crate::session::{ActError, BRANCHES_MAX, Session};
 use crate::sim::{
     Command, EventName, MarkKind, TraceEvent, TraceEventKind, Violation, Writes, client_id, disk_notes_of, inputs_of,
@@ -262,9 +262,13 @@ pub(crate) fn answerer(session: &Session) -> Answerer<'_> {
 }
 
 /// What a node does under a rule variant, or without a rule.
-pub(crate) fn rule_change_name(name: &str) -> String {
-    let prefix = if Variant::named(name).is_some() { "variant" } else { "disabled" };
-    label!(&format!("{prefix}-{}", name.replace('_', "-")))
+pub(crate) fn rule_change_name(change: RuleChange) -> String {
+    let prefix = match change {
+        RuleChange::Variant(_) => "variant",
+        RuleChange::Disabled(_) => "disabled",
+        RuleChange::Quorum => return label!("what-if-quorum"),
+    };
+    label!(&format!("{prefix}-{}", change.name().replace('_', "-")))
 }
 
 pub(crate) fn quorum_change_name(election: u8, commit: u8) -> String {
@@ -273,7 +277,8 @@ pub(crate) fn quorum_change_name(election: u8, commit: u8) -> String {
 
 /// A description of each way in which the settings deviate from the standard protocol.
 pub(crate) fn change_names(settings: &crate::raft::ProtocolSettings) -> impl Iterator<Item = String> {
-    let rule_change_names = settings.changes().into_iter().filter(|&name| name != QUORUM).map(rule_change_name);
+    let rule_change_names =
+        settings.changes().into_iter().filter(|&change| change != RuleChange::Quorum).map(rule_change_name);
     rule_change_names.chain(settings.quorum().map(|quorum| quorum_change_name(quorum.election, quorum.commit)))
 }
 
@@ -285,10 +290,10 @@ pub(crate) fn join_list(items: impl Iterator<Item = String>) -> String {
 #[must_use]
 pub fn changed_rules_notice(session: &Session) -> (String, String) {
     let (settings, protocol_name) = (&session.base().protocol, words(session).protocol);
-    let changes = settings.changes();
+    let disabled_rules = settings.switched_off();
     // There is a special wording for the case in which every change disables a rule.
-    if changes == settings.switched_off() {
-        return phrases(session).disabled_rules_notice(&changes);
+    if settings.changes().len() == disabled_rules.len() {
+        return phrases(session).disabled_rules_notice(&disabled_rules);
     }
     let list = join_list(change_names(settings));
     (

@@ -6,7 +6,8 @@
 //! instead. [`Phrases`](super::Phrases) holds the [`Suffixes`] that apply to a run.
 
 use crate::explain::is_forced_timeout;
-use crate::raft::{ProtocolSettings, QUORUM, RoleKind, StateMachineRequest};
+use crate::raft::RuleChange::{Disabled, Variant as With};
+use crate::raft::{ProtocolSettings, RoleKind, Rpc, Rule, RuleChange, StateMachineRequest, Variant};
 use crate::sim::{Command, TraceEvent, TraceEventKind, notes_of};
 
 /// Defines [`Suffix`]. A line has the variant, its text in message ids, and the changed rules that select it, if any.
@@ -16,7 +17,7 @@ macro_rules! suffixes {
         #[derive(Clone, Copy)]
         enum Suffix { $($(#[$comment])* $suffix),* }
 
-        const SUFFIXES: &[(Suffix, &str, &[&str])] = &[$((Suffix::$suffix, $text, &[$($($rule),+)?])),*];
+        const SUFFIXES: &[(Suffix, &str, &[RuleChange])] = &[$((Suffix::$suffix, $text, &[$($($rule),+)?])),*];
     };
 }
 
@@ -27,30 +28,30 @@ suffixes! {
     SecondRole = "second-role";
     /// The user has fired a timer, so no timeout has expired.
     Forced = "forced";
-    UnverifiedMatch = "unverified-match" if changed ["match_from_log_end", "use_stale_responses", "check_prev"];
-    SelfCount = "self-count" if changed ["removed_does_not_count"];
-    Observers = "observers" if changed ["only_voters"];
-    StaleVotes = "stale-votes" if changed ["count_stale_votes"];
-    AnyEpoch = "any-epoch" if changed ["own_epoch"];
-    OnAll = "on-all" if changed ["commit_if_on_all"];
-    Quorum = "quorum" if changed [QUORUM];
+    UnverifiedMatch = "unverified-match" if changed [With(Variant::MatchFromLogEnd), With(Variant::UseStaleResponses), Disabled(Rule::CheckPrev)];
+    SelfCount = "self-count" if changed [Disabled(Rule::RemovedDoesNotCount)];
+    Observers = "observers" if changed [Disabled(Rule::OnlyVoters)];
+    StaleVotes = "stale-votes" if changed [With(Variant::CountStaleVotes)];
+    AnyEpoch = "any-epoch" if changed [Disabled(Rule::OwnEpoch)];
+    OnAll = "on-all" if changed [With(Variant::CommitIfOnAll)];
+    Quorum = "quorum" if changed [RuleChange::Quorum];
     SecondVote = "second-vote"
-        if changed ["one_vote", "vote_on_disk", "volatile_vote", "volatile_term", "clear_vote_on_append"];
-    KeptVote = "kept-vote" if changed ["keep_vote_across_terms"];
-    ByLength = "by-length" if changed ["longest_log_wins"];
-    ByTerm = "by-term" if changed ["last_term_only"];
+        if changed [Disabled(Rule::OneVote), Disabled(Rule::VoteOnDisk), With(Variant::VolatileVote), With(Variant::VolatileTerm), With(Variant::ClearVoteOnAppend)];
+    KeptVote = "kept-vote" if changed [With(Variant::KeepVoteAcrossTerms)];
+    ByLength = "by-length" if changed [With(Variant::LongestLogWins)];
+    ByTerm = "by-term" if changed [With(Variant::LastTermOnly)];
     /// Voters compare logs, as they do in standard Raft. Here it is the counterpart that relies on the rule, so the
     /// suffix is selected unless the rule is disabled.
     LogsCompared = "logs-compared";
-    StrictlyNewer = "strictly-newer" if changed ["strictly_newer_log"];
-    ResetOnAnyRequest = "reset-on-any-request" if changed ["reset_on_any_vote_request"];
-    NoReset = "no-reset" if changed ["no_reset_on_append"];
-    ResetOnAcceptance = "reset-on-acceptance" if changed ["no_reset_on_rejected_append"];
-    UnverifiedCommit = "unverified-commit" if changed ["commit_to_log_end", "commit_before_check", "check_prev"];
-    AlwaysTruncates = "always-truncates" if changed ["cut_at_conflict"];
-    CommittedConfiguration = "committed-configuration" if changed ["config_from_log"];
-    OneMajority = "one-majority" if changed ["both_majorities"];
-    EarlyTransfer = "early-transfer" if changed ["transfer_when_caught_up"];
+    StrictlyNewer = "strictly-newer" if changed [With(Variant::StrictlyNewerLog)];
+    ResetOnAnyRequest = "reset-on-any-request" if changed [With(Variant::ResetOnAnyVoteRequest)];
+    NoReset = "no-reset" if changed [With(Variant::NoResetOnAppend)];
+    ResetOnAcceptance = "reset-on-acceptance" if changed [With(Variant::NoResetOnRejectedAppend)];
+    UnverifiedCommit = "unverified-commit" if changed [With(Variant::CommitToLogEnd), With(Variant::CommitBeforeCheck), Disabled(Rule::CheckPrev)];
+    AlwaysTruncates = "always-truncates" if changed [Disabled(Rule::CutAtConflict)];
+    CommittedConfiguration = "committed-configuration" if changed [Disabled(Rule::ConfigFromLog)];
+    OneMajority = "one-majority" if changed [Disabled(Rule::BothMajorities)];
+    EarlyTransfer = "early-transfer" if changed [Disabled(Rule::TransferWhenCaughtUp)];
     /// The leader serves reads under a lease.
     Leases = "leases";
     /// The event belongs to a pre-vote, not to an election.
@@ -71,13 +72,12 @@ impl Suffixes {
     pub const STANDARD: Self = Self(0);
 
     pub fn of(protocol: &ProtocolSettings) -> Self {
-        let changes = protocol.changes();
-        let is_changed = |rule| changes.contains(rule);
+        let is_changed = |&change: &RuleChange| protocol.has(change);
         SUFFIXES
             .iter()
             .fold(Self::STANDARD, |suffixes, &(suffix, _, rules)| suffixes.with(suffix, rules.iter().any(is_changed)))
             .with(Suffix::Leases, protocol.has_leases())
-            .with(Suffix::LogsCompared, !changes.contains(&"compare_logs"))
+            .with(Suffix::LogsCompared, !protocol.has(Rule::CompareLogs))
     }
 
     const fn with(self, suffix: Suffix, is_selected: bool) -> Self {
@@ -89,7 +89,7 @@ impl Suffixes {
         let any_event = |test: fn(TraceEventKind) -> bool| trace.iter().any(|event| test(event.kind));
         let is_read = |kind| match kind {
             TraceEventKind::Command(Command::Ask { request: StateMachineRequest::Read { .. }, .. }) => true,
-            TraceEventKind::Delivered { summary, .. } => summary.kind.rpc() == Some("ReadIndex"),
+            TraceEventKind::Delivered { summary, .. } => summary.kind.rpc() == Some(Rpc::ReadIndex),
             _ => false,
         };
         // `RunNow` only brings forward an event that was already scheduled.

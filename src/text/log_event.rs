@@ -1,7 +1,7 @@
 //! Describes one event from the logs of a real cluster in a localised sentence, such as a node's timeout or vote.
 
 use super::{Phrases, Referent, Sentence, selectable};
-use crate::raft::{ReplicaId, ReplicaSet, RoleKind};
+use crate::raft::{ReplicaId, ReplicaSet, RoleKind, Rpc};
 use crate::tr;
 use crate::trace::{Event, EventKind, Kind, Note};
 
@@ -97,12 +97,17 @@ pub(crate) fn describe(phrases: Phrases, term_word: &str, event: &Event) -> Sent
     }
 }
 
-pub(crate) const fn rpc_name(kind: Kind) -> &'static str {
+/// The RPC of a logged message. `None` for a heartbeat that a system sends as a message type of its own.
+pub(crate) const fn rpc(kind: Kind) -> Option<Rpc> {
     match kind {
-        Kind::PreVote => "PreVote",
-        Kind::Vote => "RequestVote",
-        Kind::Append => "AppendEntries",
-        Kind::Heartbeat => "Heartbeat",
-        Kind::Snapshot => "InstallSnapshot",
+        Kind::PreVote => Some(Rpc::PreVote),
+        Kind::Vote => Some(Rpc::RequestVote),
+        Kind::Append => Some(Rpc::AppendEntries),
+        Kind::Heartbeat => None,
+        Kind::Snapshot => Some(Rpc::InstallSnapshot),
     }
+}
+
+pub(crate) fn rpc_name(kind: Kind) -> &'static str {
+    rpc(kind).map_or("Heartbeat", Rpc::name)
 }

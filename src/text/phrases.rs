@@ -61,7 +61,7 @@ impl IntoArgument for ReplicaSet {
 impl Phrases {
     #[expect(clippy::cast_possible_truncation, reason = "there are few languages")]
     const fn of_bundle(index: usize) -> Self {
-        Self { bundle_index: index as u8, family: Family::PAPER, suffixes: Suffixes::STANDARD }
+        Self { bundle_index: index as u8, family: Family::Classic, suffixes: Suffixes::STANDARD }
     }
 
     /// The phrases of the current language.

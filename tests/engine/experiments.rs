@@ -4,7 +4,7 @@ use crate::seeds::seeds;
 use raftwerk::hunt::{RandomSearch, SearchCriteria};
 use raftwerk::internal::experiment::{Distribution, Measure, Report, Study, Summary};
 use raftwerk::internal::report::wording;
-use raftwerk::raft::{Family, Impact, Variant};
+use raftwerk::raft::{Family, Impact, RuleChange, Variant};
 use raftwerk::scenario::{Code, InputError, Run};
 use raftwerk::session::Session;
 use raftwerk::sim::Command;
@@ -24,7 +24,7 @@ fn played(base: &Run, design: Value) -> Report {
 }
 
 fn standard() -> Run {
-    Run::of(Family::PAPER)
+    Run::of(Family::Classic)
 }
 
 fn distributions(report: &Report, measure: Measure) -> Vec<Distribution> {
@@ -165,7 +165,7 @@ fn each_unsafe_variant_has_a_stored_counterexample() {
     for variant in Variant::ALL.iter().filter(|it| it.impact() == Impact::Unsafe) {
         let mut session = Session::from_run(Run::from_link(&stored[variant.name()]).unwrap().unwrap()).unwrap();
         while session.actions().iter().any(|it| it.step >= session.position()) && session.step() {}
-        assert_eq!(session.base().protocol.changes(), [variant.name()]);
+        assert_eq!(session.base().protocol.changes(), [RuleChange::Variant(*variant)]);
         assert!(!session.sim().violations().is_empty(), "{variant:?}");
     }
 }

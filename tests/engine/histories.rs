@@ -41,7 +41,7 @@ fn fault(sim: &Sim, random: &mut Random) -> Option<Command> {
 /// The last state of a random run that has at most a random number of terms and entries, up to six and ten.
 pub fn reached(seed: u64) -> Session {
     let mut random = Random::new(seed);
-    let mut run = new_run(Family::PAPER, random.pick(&[2, 3, 3, 4, 5, 5, 5]), seed);
+    let mut run = new_run(Family::Classic, random.pick(&[2, 3, 3, 4, 5, 5, 5]), seed);
     if let ProtocolSettings::Classic(raft) = &mut run.protocol {
         (raft.rules.no_op, raft.batch) = (random.below(3) == 0, random.pick(&[1, 16, 16, 16]));
     }
@@ -111,7 +111,7 @@ fn states_of_random_runs_get_a_history_that_replays_to_them() {
 }
 
 fn typed(logs: &[&str]) -> Table {
-    let mut table = Table::empty(&Run::of(Family::PAPER));
+    let mut table = Table::empty(&Run::of(Family::Classic));
     table.rows = vec![Row::default(); logs.len()];
     table.rows.iter_mut().zip(logs).for_each(|(row, log)| row.set(Column::Log, *log));
     table

@@ -6,11 +6,11 @@
 use crate::seeds::{cases, sample};
 use raftwerk::hunt::{
     Bounds, ExhaustiveSearch, FoundRun, RandomRun, SearchFinding, minimal_cluster, random_cluster,
-    random_cluster_without_rule,
+    random_cluster_with_change,
 };
 use raftwerk::raft::classic::{self, ChangeEnd};
 use raftwerk::raft::kraft::{Cause, Note};
-use raftwerk::raft::{ClientResponse, Either, Family, ProtocolSettings, RoleKind};
+use raftwerk::raft::{ClientResponse, Either, Family, ProtocolSettings, RoleKind, Rule};
 use raftwerk::scenario::Run;
 use raftwerk::session::Session;
 use raftwerk::sim::{ClientNote, ClientOperation, Command, Property, TraceEventKind};
@@ -45,19 +45,19 @@ fn ten_million_events_with_every_fault_violate_no_safety_property() {
 
 #[test]
 fn a_run_with_a_violation_shrinks_to_fewer_than_ten_actions() {
-    for (seed, rule) in sample([(0, "one_vote"), (1, "compare_logs"), (3, "check_prev"), (3, "run_once")]) {
+    for (seed, rule) in sample([(0, Rule::OneVote), (1, Rule::CompareLogs), (3, Rule::CheckPrev), (3, Rule::RunOnce)]) {
         let mut run = random_cluster(seed);
         run.protocol.switch(rule, false);
         let found =
-            RandomRun::starting_from(run).advance(RUN).unwrap_or_else(|| panic!("without {rule} something breaks"));
+            RandomRun::starting_from(run).advance(RUN).unwrap_or_else(|| panic!("without {rule:?} something breaks"));
         let (shows, acts) = (found.finding, found.run.commands.len());
         let least = found.shrunk().run;
-        assert!(least.commands.len() < 10 && least.commands.len() < acts, "{rule}: {} acts", least.commands.len());
+        assert!(least.commands.len() < 10 && least.commands.len() < acts, "{rule:?}: {} acts", least.commands.len());
         // Whoever opens the link sees the same.
         let shared = Run::from_link(&least.to_link()).expect("a good link").expect("a link");
         let session = Session::from_run(shared).expect("a run");
         let here = FoundRun::here(&session).map(|it| (it.finding, it.run.position));
-        assert_eq!(here, Some((shows, least.position)), "{rule}");
+        assert_eq!(here, Some((shows, least.position)), "{rule:?}");
     }
 }
 
@@ -125,8 +125,10 @@ fn an_exhaustive_search_finds_a_violation_only_if_a_rule_is_disabled() {
         let mut all = ExhaustiveSearch::of(minimal_cluster(family, None).expect("a cluster"), bounds);
         assert!((0..5).all(|_| all.explore().is_none()), "{family:?}");
         assert!(all.states() > 1_000, "{family:?}: {} states", all.states());
-        let mut all =
-            ExhaustiveSearch::of(minimal_cluster(family, Some("one_vote")).expect("both have this rule"), bounds);
+        let mut all = ExhaustiveSearch::of(
+            minimal_cluster(family, Some(Rule::OneVote.into())).expect("both have this rule"),
+            bounds,
+        );
         let found = (0..6).find_map(|_| all.explore()).expect("two leaders in one term");
         // Two stand, one votes for both, and both hear of it. Fewer choices are not enough.
         assert_eq!((found.finding, found.run.commands.len()), (SearchFinding::Violation(Property::ElectionSafety), 6));
@@ -138,27 +140,27 @@ fn an_exhaustive_search_finds_a_violation_only_if_a_rule_is_disabled() {
 /// Short random runs expose only some rules. The `switches` tests of each protocol have a scripted failure for every rule.
 #[test]
 fn disabled_rules_cause_violations_but_no_panics() {
-    let rules: BTreeSet<_> = Family::ALL.into_iter().flat_map(ProtocolSettings::rules).collect();
+    let rules: BTreeSet<_> = Family::ALL.into_iter().flat_map(ProtocolSettings::rules).copied().collect();
     let mut violated = BTreeSet::new();
     for rule in rules {
         let mut events = 0;
-        for scenario in (0..200).filter_map(|seed| random_cluster_without_rule(rule, seed)) {
+        for scenario in (0..200).filter_map(|seed| random_cluster_with_change(rule.into(), seed)) {
             let mut run = RandomRun::starting_from(scenario);
             // The run continues after a violation, because inconsistent states must not cause a panic either.
             while run.events() < 500 && run.step() {}
             events += run.events();
             violated.extend(run.sim().violations().iter().map(|it| (rule, it.property as u8)));
         }
-        assert!(events >= 10_000, "only {events} events ran without {rule}");
+        assert!(events >= 10_000, "only {events} events ran without {rule:?}");
     }
     for (rule, property) in [
-        ("one_vote", Property::ElectionSafety),
-        ("compare_logs", Property::LeaderCompleteness),
-        ("count_own_term", Property::LeaderCompleteness),
-        ("check_prev", Property::LogMatching),
-        ("round_for_reads", Property::LinearizableReads),
-        ("run_once", Property::ExactlyOnce),
+        (Rule::OneVote, Property::ElectionSafety),
+        (Rule::CompareLogs, Property::LeaderCompleteness),
+        (Rule::CountOwnTerm, Property::LeaderCompleteness),
+        (Rule::CheckPrev, Property::LogMatching),
+        (Rule::RoundForReads, Property::LinearizableReads),
+        (Rule::RunOnce, Property::ExactlyOnce),
     ] {
-        assert!(violated.contains(&(rule, property as u8)), "{property:?} held without {rule}: {violated:?}");
+        assert!(violated.contains(&(rule, property as u8)), "{property:?} held without {rule:?}: {violated:?}");
     }
 }

@@ -86,7 +86,7 @@ fn rows(session: &Session) -> Vec<String> {
 
 #[test]
 fn two_candidates_among_four_nodes_can_each_win_or_split_the_vote() {
-    let mut session = Session::from_run(new_run(Family::PAPER, 4, 1)).unwrap();
+    let mut session = Session::from_run(new_run(Family::Classic, 4, 1)).unwrap();
     time_out(&mut session, 1);
     time_out(&mut session, 2);
     let found = outcomes(&session);
@@ -128,7 +128,7 @@ fn the_timeouts_that_can_split_the_vote_of_a_healthy_cluster_can_also_elect_each
 
 #[test]
 fn an_isolated_leader_cannot_win() {
-    let mut session = Session::from_run(new_run(Family::PAPER, 5, 1)).unwrap();
+    let mut session = Session::from_run(new_run(Family::Classic, 5, 1)).unwrap();
     let leader = await_leader(&mut session);
     session.run_ms(1_000);
     isolate(&mut session, leader);
@@ -139,7 +139,7 @@ fn an_isolated_leader_cannot_win() {
 
 #[test]
 fn no_other_node_can_win_once_a_majority_has_voted() {
-    let mut run = new_run(Family::PAPER, 5, 1);
+    let mut run = new_run(Family::Classic, 5, 1);
     run.extensions.disk.durations = Durations::new(20_000, 0, 0, SyncMode::Blocking);
     let mut syncing = Session::from_run(run).unwrap();
     time_out(&mut syncing, 5);

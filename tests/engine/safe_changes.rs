@@ -5,7 +5,9 @@
 use crate::seeds::{is_quick, sample};
 use raftwerk::internal::explain::protected_property;
 use raftwerk::raft::classic::{ClassicSettings, Reads};
-use raftwerk::raft::{ExecutorMode, Family, Impact, ProtocolSettings, Quorum, ReplicaId, ReplicaSet, Variant};
+use raftwerk::raft::{
+    ExecutorMode, Impact, ProtocolSettings, Quorum, ReplicaId, ReplicaSet, Rule, RuleChange, Variant,
+};
 use raftwerk::scenario::Run;
 use raftwerk::session::Session;
 use raftwerk::sim::Placed;
@@ -16,12 +18,14 @@ use std::collections::BTreeMap;
 
 /// These standard settings with each change that is not unsafe, where the two can be combined.
 fn with_safe_changes(standard: &ProtocolSettings, nodes: u8) -> Vec<ProtocolSettings> {
-    let is_safe = |name: &&str| {
-        Variant::named(name).map_or_else(|| protected_property(name).is_none(), |it| it.impact() != Impact::Unsafe)
+    let is_safe = |change: &RuleChange| match *change {
+        RuleChange::Disabled(rule) => protected_property(rule).is_none(),
+        RuleChange::Variant(variant) => variant.impact() != Impact::Unsafe,
+        RuleChange::Quorum => false,
     };
-    let named = ProtocolSettings::possible_changes(standard.family()).into_iter().filter(is_safe).map(|name| {
+    let named = ProtocolSettings::possible_changes(standard.family()).into_iter().filter(is_safe).map(|change| {
         let mut protocol = standard.clone();
-        assert!(protocol.apply_change(name));
+        assert!(protocol.apply_change(change));
         protocol
     });
     let sizes = (1..=nodes).flat_map(|election| (1..=nodes).map(move |commit| Quorum::new(election, commit)));
@@ -109,7 +113,7 @@ fn the_scripts_expose_the_unsafe_changes_that_a_random_search_misses() {
     for name in ["commit_if_on_all", "use_stale_responses", "change_after_own_entry"] {
         let exposes = |schedule: &Schedule| {
             let mut protocol = schedule.standard();
-            protocol.apply_change(name) && schedule.violation(protocol).is_some()
+            protocol.apply_change(RuleChange::named(name).unwrap()) && schedule.violation(protocol).is_some()
         };
         assert!(Schedule::all().iter().any(exposes), "{name}");
     }
@@ -141,7 +145,7 @@ fn no_safe_change_fails_on_a_stored_counterexample_or_a_figure() {
     });
     for (name, run) in stored.chain(figures) {
         let is_counterexample = Variant::named(&name).is_some()
-            || ProtocolSettings::rules(Family::PAPER).contains(&name.as_str()) && protected_property(&name).is_some();
+            || Rule::OF_RAFT.into_iter().any(|rule| rule.name() == name && protected_property(rule).is_some());
         assert!(!is_counterexample || is_violated(&run, run.protocol.clone()), "{name} does not replay");
         for snapshot_every in [None, Some(1)] {
             let mut standard = run.protocol.clone();

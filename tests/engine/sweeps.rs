@@ -23,13 +23,13 @@ fn wins(report: &Report, node: u8) -> f64 {
 }
 
 fn cluster() -> Session {
-    Session::from_run(new_run(Family::PAPER, 3, 1)).unwrap()
+    Session::from_run(new_run(Family::Classic, 3, 1)).unwrap()
 }
 
 #[test]
 fn about_18_percent_of_elections_split_the_vote() {
     let setting = json!({ "nodes": 5, "election_timeout_ms": [200, 300], "latency_ms": [20, 20] });
-    let report = report(&Run::of(Family::PAPER), json!({ "trials": 2_000, "settings": [setting] }));
+    let report = report(&Run::of(Family::Classic), json!({ "trials": 2_000, "settings": [setting] }));
     let share = Summary::of(report.trials()).split_vote.share;
     assert!((share - 0.181).abs() < 0.02, "{share}");
     assert!(report.trials().iter().all(|it| !it.is_split || it.terms > 1));

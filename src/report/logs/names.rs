@@ -64,7 +64,7 @@ pub fn trace_terminology(trace: &Trace) -> &'static Terminology {
 }
 
 pub fn trace_family(trace: &Trace) -> Family {
-    if trace.format == Format::Kafka { Family::KAFKA } else { Family::PAPER }
+    if trace.format == Format::Kafka { Family::KRaft } else { Family::Classic }
 }
 
 /// A node's name in a sentence: `node 4` if the log only has a number.

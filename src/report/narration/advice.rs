@@ -6,7 +6,7 @@ use super::moment::current_stall;
 use super::stall::{Diagnosis, repair_advice};
 use crate::explain::stall::Repair;
 use crate::moves::{is_forced_timeout, is_refusal_for_leader};
-use crate::raft::{MemberChange, Replica, ReplicaId, ReplicaSet, RoleKind};
+use crate::raft::{MemberChange, Replica, ReplicaId, ReplicaSet, RoleKind, Rpc};
 use crate::report::wording::{self, language};
 use crate::requests::{Block, Obstacle, Obstacles, OpenRequest, Request, latest_of_user, open_requests};
 use crate::session::Session;
@@ -96,7 +96,8 @@ fn for_resignation(session: &Session) -> Option<Sentence> {
         && roles.contains(&RoleKind::Follower)
         && sim.leader().is_none()
         && !sim.ids().any(|id| seeks_votes(sim, id));
-    let is_announced = !sim.flights().any(|(_, flight)| flight.message.summary().kind.rpc() == Some("EndQuorumEpoch"));
+    let is_announced =
+        !sim.flights().any(|(_, flight)| flight.message.summary().kind.rpc() == Some(Rpc::EndQuorumEpoch));
     let is_clock_still = session.past_actions().last()?.at_us == session.playhead_us();
     (is_waiting && is_announced && is_clock_still).then(|| tr!("advice-successors-wait"))
 }

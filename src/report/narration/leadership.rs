@@ -41,9 +41,8 @@ fn win_reason(moment: &Moment<'_>, winner: ReplicaId, term: u32, voters: Voters)
         }
         _ => None,
     });
-    // A changed rule can elect a node that no majority has voted for. KRaft counts these two options as rules.
-    let changes = moment.sim.settings().protocol.changes();
-    if succession.is_some() || changes.iter().any(|rule| !["pre_vote", "check_quorum"].contains(rule)) {
+    // A changed rule can elect a node that no majority has voted for.
+    if succession.is_some() || !moment.sim.settings().protocol.changes().is_empty() {
         return succession;
     }
     Some(match voters.both() {

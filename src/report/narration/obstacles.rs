@@ -22,8 +22,8 @@ pub(super) fn block_reason(session: &Session, open: OpenRequest, obstacles: &Obs
         (Block::NoMajority, _) => tr!(for phrases, "because-lacks-majority", node = node),
         (Block::OutOfReach(_), Wait::ReadIndex) => tr!("because-leader-out-of-reach", node = node),
         (Block::OutOfReach(nodes), _) => tr!("because-out-of-reach", node = node, nodes = phrases.nodes(nodes)),
-        (Block::Held(rpc), _) => tr!("because-message-held", rpc = rpc),
-        (Block::Lost(rpc), _) => tr!("because-message-lost", rpc = rpc),
+        (Block::Held(rpc), _) => tr!("because-message-held", rpc = rpc.name()),
+        (Block::Lost(rpc), _) => tr!("because-message-lost", rpc = rpc.name()),
     };
     Some(reason.capital())
 }

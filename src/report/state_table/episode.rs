@@ -29,7 +29,7 @@ fn lost_message_groups(episode: &Episode) -> Vec<(ReplicaSet, ReplicaSet)> {
 /// One sentence for each change in an episode; empty if it changes nothing. Only the final episode, which follows the
 /// last term, has no `term_summary`.
 pub(super) fn caption(episode: &Episode) -> Sentence {
-    let phrases = language().for_family(Family::PAPER);
+    let phrases = language().for_family(Family::Classic);
     let names_if_any = |nodes: ReplicaSet| (!nodes.is_empty()).then(|| phrases.nodes(nodes));
     let leader = || Some(language().who(episode.term_summary?.leader?));
     let mut sentences = Vec::new();

@@ -44,7 +44,7 @@ pub fn captioned_run(table: &Table, search_result: Answer) -> Result<Run, String
     let describe_finding = |table_finding: &Finding| {
         let node_name = language()
             .who(crate::raft::ReplicaId(row_of(table_finding).and_then(|row| row.try_into().ok()).unwrap_or(0)));
-        tr!("history-finding", node = node_name, reason = finding(&table_finding.problem, Family::PAPER))
+        tr!("history-finding", node = node_name, reason = finding(&table_finding.problem, Family::Classic))
             .capital()
             .plain(&names)
     };
@@ -114,7 +114,7 @@ pub fn report(table: &Table, on_progress: &mut dyn FnMut(u32)) -> Value {
     // The captions of all episodes in one term. `None` selects what happens after the last term.
     let captions_of_term = |term_summary: Option<TermSummary>| {
         let captions = episodes.iter().filter(|episode| episode.term_summary == term_summary).map(caption);
-        language().for_family(Family::PAPER).join(captions).plain(&node_names(table))
+        language().for_family(Family::Classic).join(captions).plain(&node_names(table))
     };
     let term_json = |term_summary: &TermSummary| {
         let mut value = json!(term_summary);

@@ -2,7 +2,7 @@
 //! partition or because their heartbeats were lost.
 
 use crate::cause::Hop;
-use crate::raft::{ReplicaSet, Traffic, Verdict};
+use crate::raft::{ReplicaSet, Rpc, Traffic, Verdict};
 use crate::report::wording;
 use crate::requests::Obstacle;
 use crate::session::Session;
@@ -12,13 +12,17 @@ use crate::tr;
 /// The message with the noun for a lost message, and the name of the RPC if the noun includes it.
 fn noun(hop: &Hop) -> (&'static str, &'static str) {
     let is_request = hop.summary.verdict == Verdict::Request;
-    match hop.summary.kind.rpc().unwrap_or_default() {
-        "RequestVote" | "Vote" | "PreVote" if is_request => ("unheard-vote-requests", ""),
-        "AppendEntries" if is_request && hop.summary.traffic() == Traffic::Heartbeats => ("unheard-heartbeats", ""),
-        "RequestVote" | "Vote" | "PreVote" | "AppendEntries" | "Fetch" if !is_request => ("unheard-responses", ""),
-        "" => ("unheard-messages", ""),
-        rpc if is_request => ("unheard-rpc-requests", rpc),
-        rpc => ("unheard-rpc-responses", rpc),
+    let Some(rpc) = hop.summary.kind.rpc() else { return ("unheard-messages", "") };
+    if is_request {
+        match rpc {
+            _ if rpc.is_vote() => ("unheard-vote-requests", ""),
+            Rpc::AppendEntries if hop.summary.traffic() == Traffic::Heartbeats => ("unheard-heartbeats", ""),
+            _ => ("unheard-rpc-requests", rpc.name()),
+        }
+    } else if rpc.is_vote() || matches!(rpc, Rpc::AppendEntries | Rpc::Fetch) {
+        ("unheard-responses", "")
+    } else {
+        ("unheard-rpc-responses", rpc.name())
     }
 }
 
@@ -34,7 +38,7 @@ fn lost_messages_phrase(lost_messages: &[Hop]) -> Sentence {
 
 /// A KRaft follower has only one Fetch at a time, so losing it costs a whole request timeout.
 fn is_one_fetch(lost_messages: &[Hop]) -> bool {
-    matches!(lost_messages, [hop] if hop.summary.kind.rpc() == Some("Fetch"))
+    matches!(lost_messages, [hop] if hop.summary.kind.rpc() == Some(Rpc::Fetch))
 }
 
 /// Says that the user has dropped `count` messages, of which `lost_messages` matter to the chain.

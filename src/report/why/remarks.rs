@@ -11,7 +11,7 @@ use crate::cause::{
     Blame, Chain, Claim, Difference, Effect, Event, Factor, Inquiry, Link, Loss, Premise, Remark, ResultQuestion,
     Topic, Variable,
 };
-use crate::raft::{AnyNote, NoteCategory, QUORUM, ReplicaSet, RoleKind, Value};
+use crate::raft::{AnyNote, NoteCategory, ReplicaSet, RoleKind, Rpc, Rule, RuleChange, Value};
 use crate::report::values::format_value;
 use crate::report::wording::{self, language};
 use crate::requests::{OpenRequest, Request, Wait};
@@ -237,7 +237,7 @@ pub fn general_reason(inquiry: &Inquiry, chain: &Chain) -> Option<String> {
     match (chain.topic, &protocol.changes()[..], protocol.quorum()) {
         (Topic::Violation, ..) if has_premise(Premise::LocalReads) => Some(label!("cause-local-read-reason")),
         (Topic::Violation, ..) if has_lost_data && chain.blame.is_some() => Some(disk_assumption()),
-        (Topic::Violation, [QUORUM], Some(quorum_sizes)) if chain.links.iter().any(is_deviation) => {
+        (Topic::Violation, [RuleChange::Quorum], Some(quorum_sizes)) if chain.links.iter().any(is_deviation) => {
             let (election_quorum, commit_quorum, node_count) =
                 (quorum_sizes.election, quorum_sizes.commit, session.sim().replicas());
             let text = label!(
@@ -249,7 +249,9 @@ pub fn general_reason(inquiry: &Inquiry, chain: &Chain) -> Option<String> {
             (!quorum_sizes.intersects(node_count)).then_some(text)
         }
         // A KRaft leader may report a high watermark before a majority has a record of its own epoch.
-        (Topic::Violation, ["own_epoch"], _) if is_low_watermark => Some(label!("cause-watermark-reason")),
+        (Topic::Violation, [RuleChange::Disabled(Rule::OwnEpoch)], _) if is_low_watermark => {
+            Some(label!("cause-watermark-reason"))
+        }
         (Topic::Violation, &[change], _) if chain.links.iter().any(is_deviation) => Some(rule_change_argument(change)),
         (Topic::Violation, ..) if has_lost_data => Some(disk_assumption()),
         (Topic::Violation, [], _) if is_stale_read && protocol.has_leases() => Some(label!("cause-lease-assumption")),
@@ -296,7 +298,7 @@ fn rivalry_reason(session: &Session, term: u32) -> String {
         for event in trace {
             let node = event.replica;
             match event.kind {
-                TraceEventKind::Delivered { summary, .. } if summary.kind.rpc() == Some("EndQuorumEpoch") => {
+                TraceEventKind::Delivered { summary, .. } if summary.kind.rpc() == Some(Rpc::EndQuorumEpoch) => {
                     told.insert(node);
                 }
                 TraceEventKind::Note(note) if let Some(change) = note.role_change() => {

@@ -6,7 +6,7 @@ use super::{factors, obstacles};
 use crate::cause::{Chain, EntryId, Event, Inquiry, Link, Loss, ResultQuestion, Topic};
 use crate::explain::{commits_older_by_count, entry_on};
 use crate::outcome::candidate_status::candidate_status;
-use crate::raft::{Payload, ReplicaId, ReplicaSet, RoleKind, Value};
+use crate::raft::{Payload, ReplicaId, ReplicaSet, RoleKind, RuleChange, Value, Variant};
 use crate::report::entry_names::write_text;
 use crate::report::narration::defeat::describe_defeat;
 use crate::report::narration::{requests, stall, violation};
@@ -199,7 +199,7 @@ pub fn link_sentence(inquiry: &Inquiry, chain_link: &Link) -> Sentence {
             // An entry of an earlier term is not committed by counting replicas (§5.4.2), unless that rule is off.
             let needs_newer_entry = entry.term < term && !commits_older_by_count(session.sim());
             let message_id = match () {
-                () if needs_newer_entry && session.base().protocol.changes().contains(&"commit_if_on_all") => {
+                () if needs_newer_entry && session.base().protocol.has(Variant::CommitIfOnAll) => {
                     "cause-waiting-older-or-all"
                 }
                 () if needs_newer_entry && holders.intersection(voters).len() >= quorum_size => "cause-waiting-older",
@@ -430,6 +430,6 @@ pub fn link_sentence(inquiry: &Inquiry, chain_link: &Link) -> Sentence {
 
 /// Why a changed rule is safe or unsafe in general.
 #[must_use]
-pub fn rule_change_argument(change: &str) -> String {
-    label!(&format!("argument-{}", change.replace('_', "-")))
+pub fn rule_change_argument(change: RuleChange) -> String {
+    label!(&format!("argument-{}", change.name().replace('_', "-")))
 }

@@ -1,6 +1,6 @@
 //! The labels of the cluster view, the timeline and their buttons.
 
-use crate::raft::{ReplicaId, ReplicaSet};
+use crate::raft::{ReplicaId, ReplicaSet, Rule};
 use crate::sim::{Command, EventName};
 use crate::text::keys::key_name;
 use crate::text::{Phrases, Sentence};
@@ -99,12 +99,12 @@ impl Phrases {
     }
 
     /// Which rules are disabled, in a short and a full form. Both are empty if none is.
-    pub fn disabled_rules_notice(self, rules: &[&str]) -> (String, String) {
+    pub fn disabled_rules_notice(self, rules: &[Rule]) -> (String, String) {
         if rules.is_empty() {
             return Default::default();
         }
         let (protocol, count) = (self.terminology().protocol, rules.len());
-        let rules = self.list(rules.iter().map(|rule| tr!(for self, "view-quoted", text = self.rule_label(rule))));
+        let rules = self.list(rules.iter().map(|&rule| tr!(for self, "view-quoted", text = self.rule_label(rule))));
         (label!(for self, "view-altered", protocol, count), label!(for self, "view-altered-rules", protocol, rules))
     }
 

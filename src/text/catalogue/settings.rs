@@ -1,5 +1,6 @@
 //! Labels for cluster settings and for the rules that can be disabled.
 
+use crate::raft::Rule;
 use crate::text::Phrases;
 
 impl Phrases {
@@ -47,39 +48,37 @@ impl Phrases {
         }
     }
 
-    /// The label of the rule with this key; empty if the key is unknown.
-    pub fn rule_label(self, key: &str) -> &'static str {
-        match key {
-            "one_vote" => self.label("switch-one-vote"),
-            "vote_on_disk" => self.label("switch-vote-on-disk"),
-            "entries_on_disk" => self.label("switch-entries-on-disk"),
-            "compare_logs" => self.label("switch-compare-logs"),
-            "count_own_term" => self.label("switch-count-own-term"),
-            "check_prev" => self.label("switch-check-prev"),
-            "cut_at_conflict" => self.label("switch-cut-at-conflict"),
-            "refuse_old_term" => self.label("switch-refuse-old-term"),
-            "keep_known" => self.label("switch-keep-known"),
-            "sessions_in_snapshot" => self.label("switch-sessions-in-snapshot"),
-            "config_from_log" => self.label("switch-config-from-log"),
-            "config_rolls_back" => self.label("switch-config-rolls-back"),
-            "one_change" => self.label("switch-one-change"),
-            "change_after_own_entry" => self.label("switch-change-after-own-entry"),
-            "joint" => self.label("switch-joint"),
-            "both_majorities" => self.label("switch-both-majorities"),
-            "removed_does_not_count" => self.label("switch-removed-does-not-count"),
-            "round_for_reads" => self.label("switch-round-for-reads"),
-            "own_entry_for_reads" => self.label("switch-own-entry-for-reads"),
-            "lease_needs_votes" => self.label("switch-lease-needs-votes"),
-            "lease_and_restart" => self.label("switch-lease-and-restart"),
-            "lease_and_terms" => self.label("switch-lease-and-terms"),
-            "lease_and_transfer" => self.label("switch-lease-and-transfer"),
-            "pre_vote_lease" => self.label("switch-pre-vote-lease"),
-            "run_once" => self.label("switch-run-once"),
-            "catch_up" => self.label("switch-catch-up"),
-            "transfer_when_caught_up" => self.label("switch-transfer-when-caught-up"),
-            "own_epoch" => self.label("switch-own-epoch"),
-            "only_voters" => self.label("switch-only-voters"),
-            _ => "",
+    pub fn rule_label(self, rule: Rule) -> &'static str {
+        match rule {
+            Rule::OneVote => self.label("switch-one-vote"),
+            Rule::VoteOnDisk => self.label("switch-vote-on-disk"),
+            Rule::EntriesOnDisk => self.label("switch-entries-on-disk"),
+            Rule::CompareLogs => self.label("switch-compare-logs"),
+            Rule::CountOwnTerm => self.label("switch-count-own-term"),
+            Rule::CheckPrev => self.label("switch-check-prev"),
+            Rule::CutAtConflict => self.label("switch-cut-at-conflict"),
+            Rule::RefuseOldTerm => self.label("switch-refuse-old-term"),
+            Rule::KeepKnown => self.label("switch-keep-known"),
+            Rule::SessionsInSnapshot => self.label("switch-sessions-in-snapshot"),
+            Rule::ConfigFromLog => self.label("switch-config-from-log"),
+            Rule::ConfigRollsBack => self.label("switch-config-rolls-back"),
+            Rule::OneChange => self.label("switch-one-change"),
+            Rule::ChangeAfterOwnEntry => self.label("switch-change-after-own-entry"),
+            Rule::Joint => self.label("switch-joint"),
+            Rule::BothMajorities => self.label("switch-both-majorities"),
+            Rule::RemovedDoesNotCount => self.label("switch-removed-does-not-count"),
+            Rule::RoundForReads => self.label("switch-round-for-reads"),
+            Rule::OwnEntryForReads => self.label("switch-own-entry-for-reads"),
+            Rule::LeaseNeedsVotes => self.label("switch-lease-needs-votes"),
+            Rule::LeaseAndRestart => self.label("switch-lease-and-restart"),
+            Rule::LeaseAndTerms => self.label("switch-lease-and-terms"),
+            Rule::LeaseAndTransfer => self.label("switch-lease-and-transfer"),
+            Rule::PreVoteLease => self.label("switch-pre-vote-lease"),
+            Rule::RunOnce => self.label("switch-run-once"),
+            Rule::CatchUp => self.label("switch-catch-up"),
+            Rule::TransferWhenCaughtUp => self.label("switch-transfer-when-caught-up"),
+            Rule::OwnEpoch => self.label("switch-own-epoch"),
+            Rule::OnlyVoters => self.label("switch-only-voters"),
         }
     }
 

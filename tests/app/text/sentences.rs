@@ -84,8 +84,8 @@ fn a_redirect_is_not_explained_as_a_read() {
 #[test]
 fn every_setting_option_and_rule_has_a_label_in_every_language() {
     for (language, family) in LANGUAGES.iter().flat_map(|it| Family::ALL.map(|family| (it.phrases(), family))) {
-        for rule in ProtocolSettings::rules(family) {
-            assert!(!language.rule_label(rule).is_empty(), "{rule}");
+        for &rule in ProtocolSettings::rules(family) {
+            assert!(!language.rule_label(rule).is_empty(), "{rule:?}");
         }
         for field in settings_fields(family) {
             assert!(!language.setting_label(field.path).0.is_empty(), "{}", field.path);

@@ -7,7 +7,7 @@ use super::replicas::Replicas;
 use super::report::{Exemption, Report};
 use raftwerk::internal::report::{last_notable_change, narration};
 use raftwerk::internal::text::{Part, Referent};
-use raftwerk::raft::{Payload, Replica, ReplicaId, RoleKind, TaskKind, TimerKind, Verdict};
+use raftwerk::raft::{Payload, Replica, ReplicaId, RoleKind, Rule, TaskKind, TimerKind, Verdict};
 use raftwerk::session::Session;
 use raftwerk::sim::{Command, EventName, HandledInput, InputSource, Sim, TraceEvent, TraceEventKind, client_id};
 use std::sync::LazyLock;
@@ -226,7 +226,7 @@ const BRIEFS: &[(&str, Check)] = &[
     ("{nodes} receives a vote from {nodes}.", |it| it.receives(Verdict::Granted)),
     ("{nodes} receives a rejection from {nodes}.", |it| it.receives(Verdict::Refused)),
     ("{nodes} votes for {nodes}. Each node gets one vote per term.", |it| {
-        let votes_once = !it.sim.settings().protocol.changes().contains(&"one_vote");
+        let votes_once = !it.sim.settings().protocol.has(Rule::OneVote);
         votes_once && it.grants()
     }),
     ("{nodes} is down. That leaves {n} voters? running; {n} (?:is|are) needed.", |it| it.is_down_with(it.number(1))),

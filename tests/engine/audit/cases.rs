@@ -3,7 +3,7 @@
 use super::facts::id;
 use crate::properties::script::{Script, kraft, open, open_link, raft};
 use raftwerk::raft::kraft::{ChangeKind, MessageKind};
-use raftwerk::raft::{Either, StateEdit};
+use raftwerk::raft::{Either, Rule, StateEdit};
 use raftwerk::scenario::Run;
 use raftwerk::session::Session;
 use raftwerk::sim::{ClientOptions, Command, TraceEvent, TraceEventKind, client_id};
@@ -161,7 +161,7 @@ pub fn deposed_leader() -> Session {
 /// Figure 8 without the rule for entries of earlier terms, just after node 3 has restarted.
 pub fn commit_without_own_term() -> Session {
     let mut demos = super::runs::demonstrations();
-    let scenario = demos.find(|scenario| scenario.protocol.switched_off() == ["count_own_term"]).expect("a demo");
+    let scenario = demos.find(|scenario| scenario.protocol.switched_off() == [Rule::CountOwnTerm]).expect("a demo");
     let restart =
         scenario.commands.iter().find(|it| it.command == Command::Restart { replica: id(3), is_wiped: false });
     let position = restart.expect("node 3 restarts").step + 1;

@@ -8,7 +8,7 @@ use super::stalls::SYMPTOMS;
 use raftwerk::internal::cause::Topic;
 use raftwerk::internal::decision::Replay;
 use raftwerk::internal::report::causes;
-use raftwerk::raft::{Payload, Replica, ReplicaId, ReplicaSet, RoleKind, Traffic, Verdict};
+use raftwerk::raft::{Payload, Replica, ReplicaId, ReplicaSet, RoleKind, Rule, Traffic, Verdict};
 use raftwerk::session::Session;
 use raftwerk::sim::{
     ClientNote, Command, HandledInput, InputSource, Property, SendOutcome, Sim, TraceEvent, TraceEventKind, WorkKind,
@@ -315,7 +315,7 @@ impl Past {
         // Only replication from the leader of a term that is not over can change a follower's log.
         let is_from_leader = |sender: &Value| {
             let message = &link["messages"][0];
-            let accepts_old_terms = session.base().protocol.changes().contains(&"refuse_old_term");
+            let accepts_old_terms = session.base().protocol.has(Rule::RefuseOldTerm);
             let delivery = &self.0[usize::try_from(number(&message["delivered"])).unwrap()].1;
             message["from"] == *sender
                 && delivery.iter().any(|it| {
@@ -437,7 +437,7 @@ impl Past {
                 let counted = peers.iter().filter(|it| it.is_voter && voters.contains(it.id) && it.matched > Some(offset));
                 let is_unsynced = after.sync_interval_us(id()) == 0
                     && after.first_unsynced(id(), after.now_us()).is_some_and(|first| first <= offset);
-                let counts_older = session.base().protocol.changes().iter().any(|rule| ["count_own_term", "own_epoch"].contains(rule));
+                let counts_older = [Rule::CountOwnTerm, Rule::OwnEpoch].into_iter().any(|rule| session.base().protocol.has(rule));
                 has_role(after, id(), RoleKind::Leader, term())
                     && says("is from before") == (number(&entry["term"]) < term() && !counts_older)
                     && (says("is from before") || says("not yet synced") == is_unsynced)

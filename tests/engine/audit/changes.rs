@@ -99,7 +99,7 @@ fn messages(session: &Session) -> impl Iterator<Item = Effect> {
     sent.filter_map(|event| match event.kind {
         TraceEventKind::Sent { summary, .. } => match (summary.verdict, summary.kind.rpc()) {
             (Verdict::Refused, _) => None,
-            (Verdict::Request, Some(rpc)) => Some(vec![format!("sends {rpc}"), format!("or {rpc} ")]),
+            (Verdict::Request, Some(rpc)) => Some(vec![format!("sends {}", rpc.name()), format!("or {} ", rpc.name())]),
             (_, Some(_)) => Some(effect(&["responds"])),
             (_, None) => Some(effect(&["responds to the client", "respond to the clients", "responds to the clients"])),
         },

@@ -12,7 +12,7 @@ use crate::seeds::{sample, seeds};
 use raftwerk::internal::outcome::candidate_status::{CandidateStatus, candidate_status};
 use raftwerk::internal::page::Ballot;
 use raftwerk::internal::report::describe_defeat;
-use raftwerk::raft::{Family, RoleKind, TimerKind, Traffic, Verdict};
+use raftwerk::raft::{Family, RoleKind, TimerKind, Traffic, Variant, Verdict};
 use raftwerk::scenario::Run;
 use raftwerk::session::Session;
 use raftwerk::sim::{Command, EventName, Sim, TraceEventKind};
@@ -399,11 +399,8 @@ fn audit_ballot(session: &Session, node: u8, received: &Responses, report: &mut 
     let is_during_work = ballot.is_some() && report.skips(BALLOT_DURING_WORK, disks::is_split_by_work(session));
     // KRaft drops a response whose request has timed out, and a late pre-vote looks like a vote.
     let protocol = &sim.settings().protocol;
-    let may_omit = || {
-        protocol.family() != Family::PAPER
-            || protocol.has_pre_vote()
-            || protocol.changes().contains(&"count_stale_votes")
-    };
+    let may_omit =
+        || protocol.family() != Family::Classic || protocol.has_pre_vote() || protocol.has(Variant::CountStaleVotes);
     let lacks_vote = ballot.is_some_and(|ballot| {
         let omits = !(&received.granted & &nodes(ballot.voters.all())).is_subset(&nodes(ballot.granted));
         !report.skips(UNCOUNTED_VOTES, omits && may_omit()) && omits
@@ -456,8 +453,8 @@ fn audit_run(run: Run, report: &mut Report) {
             let TraceEventKind::Delivered { from, summary, is_wasted: false, .. } = event.kind else { continue };
             let round = rounds.entry(event.replica.0 + 1).or_default();
             let is_current = sim.status(event.replica).is_some_and(|it| it.epoch == summary.epoch);
-            let counts_any_term = sim.settings().protocol.has_pre_vote()
-                || sim.settings().protocol.changes().contains(&"count_stale_votes");
+            let counts_any_term =
+                sim.settings().protocol.has_pre_vote() || sim.settings().protocol.has(Variant::CountStaleVotes);
             match (summary.traffic(), summary.verdict) {
                 (Traffic::Votes, Verdict::Granted) if is_current || counts_any_term => {
                     round.granted.insert(from.0 + 1);

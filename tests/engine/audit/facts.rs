@@ -1,7 +1,7 @@
 //! Reads the raw state of a cluster, and numbers in text. Nodes count from 1.
 
 use raftwerk::internal::report;
-use raftwerk::raft::{Entry, Log, Replica, ReplicaId, ReplicaSet, RoleKind, Status};
+use raftwerk::raft::{Entry, Log, Replica, ReplicaId, ReplicaSet, RoleKind, RuleChange, Status};
 use raftwerk::session::Session;
 use raftwerk::sim::{PPM, Sim};
 use regex::Regex;
@@ -95,7 +95,7 @@ pub fn suffices(sim: &Sim, some: &Nodes, sets: &[Nodes], to_commit: bool) -> boo
 
 /// Whether the rule of §5.4.2 is disabled.
 pub fn counts_older_entries(sim: &Sim) -> bool {
-    sim.settings().protocol.changes().iter().any(|it| matches!(*it, "count_own_term" | "own_epoch"))
+    has_change(sim, "count_own_term") || has_change(sim, "own_epoch")
 }
 
 /// The headline, followed by its reason.
@@ -157,4 +157,9 @@ impl Template {
         let found = self.pattern.is_match(sentence).then(|| self.pattern.captures(sentence))??;
         Some(found.iter().skip(1).flatten().map(|it| it.as_str().to_owned()).collect())
     }
+}
+
+/// Whether a run has the rule change with this name in scenario files. A misspelt name fails the test.
+pub fn has_change(sim: &Sim, name: &str) -> bool {
+    sim.settings().protocol.has(RuleChange::named(name).expect(name))
 }

@@ -10,7 +10,7 @@ use crate::properties::random::{Random, try_apply};
 use crate::properties::script::Script;
 use crate::properties::tables::disturb;
 use raftwerk::internal::report::{Forecast, election_forecasts, entry_forecasts, wording};
-use raftwerk::raft::{Entry, RoleKind};
+use raftwerk::raft::{Entry, RoleKind, Variant};
 use raftwerk::session::Session;
 use raftwerk::sim::{Command, Property, Sim, TraceEventKind};
 
@@ -199,8 +199,9 @@ fn election_fault(session: &Session, node: u8, row: &Forecast, report: &mut Repo
 
 /// Checks the claims of a node's menu that depend on the rules.
 fn reason_fault(sim: &Sim, node: u8, reason: &str) -> Option<&'static str> {
-    let skips_resets =
-        sim.settings().protocol.changes().iter().any(|it| it.starts_with("no_reset") && it.ends_with("append"));
+    let skips_resets = [Variant::NoResetOnAppend, Variant::NoResetOnRejectedAppend]
+        .into_iter()
+        .any(|variant| sim.settings().protocol.has(variant));
     if reason.contains("whenever it hears") && skips_resets {
         return Some("the timer is not always reset");
     }

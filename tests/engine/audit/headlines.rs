@@ -11,7 +11,7 @@ use super::retries::without_retries;
 use super::{earlier_terms, elections, losses, news, stalls};
 use raftwerk::internal::report::narration;
 use raftwerk::internal::text::{Part, Referent};
-use raftwerk::raft::{Entry, Replica, RoleKind};
+use raftwerk::raft::{Entry, Replica, RoleKind, Variant};
 use raftwerk::session::Session;
 use raftwerk::sim::Sim;
 use std::collections::BTreeSet;
@@ -169,7 +169,7 @@ impl Claim<'_> {
 
     /// Whether the last placeholder says what follows for a write of an earlier term.
     fn has_consequence(&self) -> bool {
-        let commits_on_all = self.sim.settings().protocol.changes().contains(&"commit_if_on_all");
+        let commits_on_all = self.sim.settings().protocol.has(Variant::CommitIfOnAll);
         let expected = if commits_on_all {
             "may have to wait for a newer entry"
         } else {

@@ -6,7 +6,7 @@ use super::facts::{numbers, status, term};
 use super::report::Report;
 use raftwerk::internal::decision::Replay;
 use raftwerk::internal::report::{last_notable_change, narration, wording};
-use raftwerk::raft::{RoleKind, TaskKind, Verdict};
+use raftwerk::raft::{RoleKind, Rpc, TaskKind, Verdict};
 use raftwerk::session::Session;
 use raftwerk::sim::{Command, DiskNote, HandledInput, InputSource, Sim, TraceEventKind, disk_notes_of, notes_of};
 use regex::Regex;
@@ -58,7 +58,7 @@ fn audit_division(session: &Session, inputs: &[HandledInput], report: &mut Repor
             }
             // Only a Fetch, a read or a voter change is answered later, unless the response waits for a disk.
             TraceEventKind::Sent { to, summary, .. } if summary.verdict != Verdict::Request => {
-                !matches!(summary.kind.rpc(), Some("AppendEntries" | "RequestVote" | "Vote" | "PreVote"))
+                !matches!(summary.kind.rpc(), Some(Rpc::AppendEntries | Rpc::RequestVote | Rpc::Vote | Rpc::PreVote))
                     || input.source == InputSource::Message(to)
                     || disk_notes_of(session.last_step())
                         .any(|(_, note)| matches!(note, DiskNote::MessagesReleased { .. }))

@@ -131,7 +131,7 @@ fn lists_changes(changes: &[String], states: [&Sim; 2], id: ReplicaId) -> bool {
     };
     let changed =
         |old: Option<u64>, new: Option<u64>| (old != new).then(|| old.into_iter().chain(new).collect::<Vec<_>>());
-    let first = u64::from(states[0].settings().protocol.family() == Family::PAPER);
+    let first = u64::from(states[0].settings().protocol.family() == Family::Classic);
     let only_in = |log: &Log, other: &Log| {
         let mut offsets =
             (new.start().end_offset..log.end_offset()).filter(|&at| term_at(log, at + 1) != term_at(other, at + 1));

@@ -42,7 +42,12 @@ pub fn is_true_obstacle(sim: &Sim, reason: &str) -> Option<bool> {
     let is_linked =
         |node, peer| peer == node || is_running(sim, peer) && delivers(sim, node, peer) && delivers(sim, peer, node);
     let mut flights = sim.flights().filter(|(_, flight)| {
-        flight.message.summary().kind.rpc().is_some_and(|rpc| reason.starts_with(&format!("The {rpc} message")))
+        flight
+            .message
+            .summary()
+            .kind
+            .rpc()
+            .is_some_and(|rpc| reason.starts_with(&format!("The {} message", rpc.name())))
     });
     Some(if reason.contains("cannot reach a majority") {
         let reached = voters_among(sim, named[0], &those(sim, |peer| is_linked(named[0], peer)));

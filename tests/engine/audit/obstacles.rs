@@ -50,7 +50,7 @@ impl Scene {
     }
 
     fn is_kraft(&self) -> bool {
-        self.sim().settings().protocol.family() == Family::KAFKA
+        self.sim().settings().protocol.family() == Family::KRaft
     }
 
     fn is_done(&self) -> bool {
@@ -216,14 +216,14 @@ fn disturb(lecture: &mut Lecture, random: &mut Random) {
 /// Faults strike before a request, and between the waves of its messages.
 fn audit_scene(seed: u64, report: &mut Report) {
     let random = &mut Random::new(seed);
-    let family = random.pick(&[Family::PAPER, Family::PAPER, Family::KAFKA]);
+    let family = random.pick(&[Family::Classic, Family::Classic, Family::KRaft]);
     let mut lecture = Lecture::new(with_spare_node(family, SPARE_NODE, seed), Pace::Button);
     lecture.time_out(1).deliver_all();
     let node = random.pick(&[2, 3, 4, 5]);
     let requests =
         [Asked::Write, Asked::Addition, Asked::Removal(node), Asked::Read, Asked::Read, Asked::Transfer(node)];
     // KRaft has neither reads nor transfers.
-    let asked = random.pick(if family == Family::KAFKA { &requests[..3] } else { &requests });
+    let asked = random.pick(if family == Family::KRaft { &requests[..3] } else { &requests });
     if !matches!(asked, Asked::Read) || random.below(4) > 0 {
         lecture.write(1).deliver_all();
     }

@@ -11,7 +11,7 @@ use crate::properties::script::{Script, id, raft};
 use crate::seeds::seeds;
 use raftwerk::internal::cause::Topic;
 use raftwerk::internal::report::causes;
-use raftwerk::raft::{ReplicaId, StateMachineRequest};
+use raftwerk::raft::{ReplicaId, Rule, StateMachineRequest};
 use raftwerk::session::Session;
 use raftwerk::sim::{Command, Sim, TraceEvent, TraceEventKind, inputs_of};
 use serde_json::{Value, json};
@@ -173,14 +173,14 @@ pub fn audit(session: &Session, past: &Past, chain: &Value, report: &mut Report)
 /// A leader with a broken rule for reads is cut off or interrupted, and is asked for a value after another has written.
 fn stale_read(seed: u64) -> Session {
     let mut random = Random::new(seed);
-    let rule = random.pick(&["lease_and_restart", "lease_needs_votes", "round_for_reads"]);
-    let reads = if rule == "round_for_reads" { "index" } else { "lease" };
+    let rule = random.pick(&[Rule::LeaseAndRestart, Rule::LeaseNeedsVotes, Rule::RoundForReads]);
+    let reads = if rule == Rule::RoundForReads { "index" } else { "lease" };
     let rules = json!({"pre_vote": random.below(2) == 0, "check_quorum": reads == "lease", "no_op": true});
     let mut run = raft(3, json!({"reads": reads, "rules": rules})).run().at_start(seed);
     (run.links.latency_min_us, run.links.latency_max_us) = (5_000, 10_000);
     run.protocol.switch(rule, false);
     // A second change leaves the chain without a closing reason that names the first.
-    run.protocol.switch("catch_up", random.below(4) > 0);
+    run.protocol.switch(Rule::CatchUp, random.below(4) > 0);
     let (mut session, replica) = (Session::from_run(run).unwrap(), id(1));
     assert!(session.elect(replica));
     session.run_ms(1_000);

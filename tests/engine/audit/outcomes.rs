@@ -9,7 +9,7 @@ use super::{pauses, wording};
 use crate::properties::random::{Random, try_apply};
 use raftwerk::internal::outcome::{outcomes, shares};
 use raftwerk::internal::report;
-use raftwerk::raft::RoleKind;
+use raftwerk::raft::{RoleKind, Rule, RuleChange};
 use raftwerk::scenario::Run;
 use raftwerk::session::Session;
 use raftwerk::sim::{Command, EventName, Placed, Sim, TraceEventKind};
@@ -133,9 +133,9 @@ fn is_shown(session: &Session, asked: Option<u32>, row: &Value, kind: &str, repo
     // Under these changes, the states do not show who voted for whom, or whose log is rejected.
     let protocol = &sim.settings().protocol;
     let is_opaque = sim.has_lost_a_disk()
-        || protocol.changes().iter().any(|it| it.contains("vote") && !it.contains("reset") || *it == "volatile_term")
+        || protocol.changes().into_iter().map(RuleChange::name).any(|name| name.contains("vote") && !name.contains("reset") || name == "volatile_term")
         // A candidate that accepts entries from an old leader no longer has the log that it advertised.
-        || (protocol.changes_log_comparison() || protocol.changes().contains(&"refuse_old_term")) && kind == "log_rejected";
+        || (protocol.changes_log_comparison() || protocol.has(Rule::RefuseOldTerm)) && kind == "log_rejected";
     report.skips(OPAQUE_VOTES, is_opaque);
     if let Some(node) = read::<Option<u8>>(&row["node"]) {
         let (won, voters) = (terms.find(|it| it.winners.contains(&node))?, read::<Nodes>(&row["nodes"]));

@@ -6,7 +6,7 @@ use crate::properties::random::Random;
 use raftwerk::internal::explain::change;
 use raftwerk::internal::page::{next_events, previews};
 use raftwerk::internal::report::wording;
-use raftwerk::raft::{Replica, RoleKind, Status, Verdict};
+use raftwerk::raft::{Replica, RoleKind, Rule, Status, Verdict};
 use raftwerk::session::Session;
 use raftwerk::sim::{Command, HandledInput, InputSource, Sim, TraceEventKind};
 use std::sync::LazyLock;
@@ -115,7 +115,7 @@ const CLAUSES: &[(&str, Check)] = &[
     ("stops asking for pre-votes", |it| it.leaves(RoleKind::Prospective)),
     ("(?:deletes conflicting entries|deletes conflicting records|truncates its log)", |it| {
         // Without this rule, a follower can delete entries and append them again.
-        it.has_lost_entries() || it.after.settings().protocol.changes().contains(&"cut_at_conflict")
+        it.has_lost_entries() || it.after.settings().protocol.has(Rule::CutAtConflict)
     }),
     ("deletes its log from (?:entry|record) {n} on", |it| {
         it.is.end_offset < it.was.end_offset && it.is.end_offset + it.first == it.numbers[0]

@@ -165,7 +165,7 @@ fn an_election_that_ends_in_its_first_event_is_not_announced() {
 
 /// Node 3 votes for node 1 and restarts. After `events` more events, it gets node 2's request of the same term.
 fn second_vote(variant: Variant, events: u64) -> Session {
-    let mut run = Run::of(Family::PAPER).resized(3);
+    let mut run = Run::of(Family::Classic).resized(3);
     let ProtocolSettings::Classic(raft) = &mut run.protocol else { unreachable!("the run is one of Raft") };
     raft.options.set_variant(variant, true);
     let mut session = Session::from_run(run).unwrap();

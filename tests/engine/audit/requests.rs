@@ -72,7 +72,7 @@ impl Requests {
         };
         self.dead_tickets.extend(sim.reads().iter().filter(|read| is_reset(read.node)).map(|read| read.ticket));
         // KRaft serves no reads.
-        let serves_reads = sim.settings().protocol.family() == Family::PAPER;
+        let serves_reads = sim.settings().protocol.family() == Family::Classic;
         let reads = sim
             .reads()
             .iter()

@@ -2,7 +2,7 @@
 //! steps name exactly these, and `news` that the headlines report nothing else.
 
 use super::facts::{Nodes, has_role, holders, id, is_same, log, nodes, status, suffices, term, those, voters_among};
-use raftwerk::raft::{ClientResponse, Entry, Payload, Replica, RoleKind, Verdict};
+use raftwerk::raft::{ClientResponse, Entry, Payload, Replica, RoleKind, Rpc, Verdict};
 use raftwerk::session::Session;
 use raftwerk::sim::{Command, Sim, TraceEventKind, notes_of};
 
@@ -247,8 +247,8 @@ fn message_facts(before: &Sim, after: &Sim) -> Vec<Fact> {
                 facts.push(Fact::Responded { node: event.replica.0 + 1, response });
             }
             TraceEventKind::Sent { to, summary, .. }
-                if summary.kind.rpc() == Some("InstallSnapshot") && summary.verdict == Verdict::Request
-                    || summary.kind.rpc() == Some("FetchSnapshot") && summary.verdict == Verdict::Acknowledged =>
+                if summary.kind.rpc() == Some(Rpc::InstallSnapshot) && summary.verdict == Verdict::Request
+                    || summary.kind.rpc() == Some(Rpc::FetchSnapshot) && summary.verdict == Verdict::Acknowledged =>
             {
                 facts.push(Fact::SentSnapshot { node: event.replica.0 + 1, to: to.0 + 1 });
             }

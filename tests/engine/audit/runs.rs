@@ -112,7 +112,7 @@ pub fn changed_by(variant: Option<Variant>, seed: u64) -> Run {
 
 fn changed_settings(variant: Option<Variant>, seed: u64, random: &mut Random) -> Run {
     let mut draws = (seed * 64..).map(|seed| settings(seed, random));
-    let mut run = draws.find(|it| it.protocol.family() == Family::PAPER).expect("a run of Raft");
+    let mut run = draws.find(|it| it.protocol.family() == Family::Classic).expect("a run of Raft");
     match (variant, &mut run.protocol) {
         (Some(variant), ProtocolSettings::Classic(raft)) => {
             raft.options.set_variant(variant, true);
@@ -207,7 +207,7 @@ pub fn each_change(seed: u64) -> impl Iterator<Item = Run> {
         let mut random = Random::new(seed);
         let mut draws = (seed * 64..).map(|seed| settings(seed, &mut random));
         let mut run = draws.find(|it| it.protocol.family() == family).expect("a run of this protocol");
-        run.protocol.switch(rule, false);
+        run.protocol.switch(*rule, false);
         run
     });
     let variants = Variant::ALL.iter().copied().map(Some).chain([None]).zip(seed * 1_000..);

@@ -7,7 +7,7 @@ use raftwerk::internal::page::Bulk;
 use raftwerk::raft::classic::Reads;
 use raftwerk::raft::kraft::VoterSource;
 use raftwerk::raft::{
-    Family, MemberChange, ProtocolSettings, ReplicaId, ReplicaSet, RoleKind, StateMachineRequest, TimerKind,
+    Family, MemberChange, ProtocolSettings, ReplicaId, ReplicaSet, RoleKind, Rule, StateMachineRequest, TimerKind,
 };
 use raftwerk::scenario::Run;
 use raftwerk::session::Session;
@@ -455,7 +455,7 @@ pub fn unheard_voters(seed: u64) -> Run {
 pub fn overtaken_entries(seed: u64) -> Session {
     let mut random = Random::new(seed);
     let mut run = Run::newcomer().at_start(seed);
-    run.protocol.switch("cut_at_conflict", false);
+    run.protocol.switch(Rule::CutAtConflict, false);
     let mut lecture = Lecture::new(run, Pace::Button);
     let follower = random.pick(&[2, 3, 4, 5]);
     lecture.elect(1).write(1);

@@ -90,7 +90,7 @@ fn messages_in_flight_stay_bounded() {
         let mut sim = Session::from_run(runs::random(seed)).expect("the run opens").sim().clone();
         // Pipelining allows 16 requests per follower; duplicates, heartbeats and the responses to them add to that.
         // The highest peaks of 10,000 seeds are 88 and 16 messages.
-        let bound = if sim.settings().protocol.family() == Family::PAPER { 96 } else { 24 };
+        let bound = if sim.settings().protocol.family() == Family::Classic { 96 } else { 24 };
         let (start, end_us) = (busiest_link(&sim), sim.now_us() + 20_000_000);
         while sim.now_us() < end_us && (0..50).all(|_| sim.step()) {
             assert!(busiest_link(&sim) <= bound.max(2 * start), "seed {seed}: {} messages", busiest_link(&sim));

@@ -208,8 +208,7 @@ fn fits_state(it: &Values<'_>, states: [&Sim; 2]) -> bool {
         let majority_fits =
             |count| sets().any(|sets| sets.len() == 1 && i64::try_from(sets[0].len() / 2 + 1) == Ok(count));
         // A node that stops in this event keeps only what it persists.
-        let has_lost_term =
-            status(after, node).is_none() && after.settings().protocol.changes().contains(&"volatile_term");
+        let has_lost_term = status(after, node).is_none() && after.settings().protocol.has(Variant::VolatileTerm);
         (has_lost_term || is_between("currentTerm", |status| status.epoch.into()))
             && is_between("commitIndex", |status| status.committed.unwrap_or(0).try_into().unwrap())
             && (!has_one_configuration || it.number("majority").is_none_or(majority_fits))

@@ -3,6 +3,7 @@
 //! `decisions` checks the sentence of each note against the states. The texts here must be made of those sentences.
 
 use super::decisions::sentence;
+use super::facts::has_change;
 use super::report::Report;
 use raftwerk::internal::explain::Question;
 use raftwerk::internal::report;
@@ -12,7 +13,7 @@ use raftwerk::sim::{Command, EventName, TraceEventKind, inputs_of};
 
 /// Changes, and the standard words that they make false.
 const FALSE_UNDER: &[(&[&str], &str)] = &[
-    (&[raftwerk::raft::QUORUM], "majority"),
+    (&["quorum"], "majority"),
     (&["longest_log_wins", "strictly_newer_log"], "the candidate’s log [^.]* is less up-to-date"),
     (&["keep_vote_across_terms"], "already voted"),
     (&["count_stale_votes"], "has votes from a majority"),
@@ -26,10 +27,9 @@ const FALSE_UNDER: &[(&[&str], &str)] = &[
 pub fn audit_text(session: &Session, field: &str, text: &str, report: &mut Report) {
     static PATTERNS: std::sync::LazyLock<Vec<regex::Regex>> =
         std::sync::LazyLock::new(|| FALSE_UNDER.iter().map(|it| regex::Regex::new(it.1).expect("a pattern")).collect());
-    let changes = session.base().protocol.changes();
     for ((names, words), _) in FALSE_UNDER.iter().zip(&*PATTERNS).filter(|(_, it)| it.is_match(text)) {
         report.reach(words, || text.to_owned());
-        if names.iter().any(|it| changes.contains(it)) {
+        if names.iter().any(|name| has_change(session.sim(), name)) {
             report.fault(session, format!("{field} describes the standard rule: {words}"), || text.to_owned());
         }
     }

@@ -52,7 +52,7 @@ fn a_lost_pre_vote_gives_each_voter_its_own_reason() {
 #[test]
 fn a_kraft_pre_vote_is_explained_after_the_node_has_given_up() {
     let mut session =
-        Session::from_run(new_run(Family::ALL.into_iter().find(|&it| it != Family::PAPER).unwrap(), 3, 1)).unwrap();
+        Session::from_run(new_run(Family::ALL.into_iter().find(|&it| it != Family::Classic).unwrap(), 3, 1)).unwrap();
     assert!(session.elect(id(1)));
     session.run_ms(2_000);
     time_out(&mut session, 3);

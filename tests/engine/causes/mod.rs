@@ -11,7 +11,7 @@ use crate::properties::random::Random;
 use crate::seeds::seeds;
 use raftwerk::internal::cause::Topic;
 use raftwerk::internal::report::causes;
-use raftwerk::raft::{Family, Payload, ReplicaId, RoleKind, Variant};
+use raftwerk::raft::{Family, Payload, ReplicaId, RoleKind, RuleChange, Variant};
 use raftwerk::scenario::Run;
 use raftwerk::session::Session;
 use raftwerk::sim::{Command, Groups, LinkConditions, MarkKind, Plan};
@@ -121,7 +121,7 @@ fn story(seed: u64) -> (Family, Topic, Fault, Fault, u64) {
                 (5_900, crash(1)),
                 (6_100, restart(1, false)),
             ];
-            (Family::PAPER, Topic::Violation, vec![(6_000, restart(1, true))], others, 9_000)
+            (Family::Classic, Topic::Violation, vec![(6_000, restart(1, true))], others, 9_000)
         }
     }
 }
@@ -173,7 +173,7 @@ fn the_decisive_fault_is_named_and_five_harmless_ones_are_not() {
 #[test]
 fn faults_that_would_each_suffice_are_named_together() {
     let faults = [vec![(6_000, partition([1, 0, 0, 0, 0]))], vec![(6_010, crash(0))]];
-    let session = play(Family::PAPER, 1, &faults, 12_000);
+    let session = play(Family::Classic, 1, &faults, 12_000);
     let chain = causes(&session, Some(Topic::Leader)).unwrap();
     assert_eq!((named(&session, &chain), &chain["blame"]["code"]), (vec![6_000, 6_010], &"each_sufficient".into()));
     assert!(
@@ -220,8 +220,9 @@ fn every_counterexample_marks_where_the_standard_rules_differ_and_gives_the_reas
         let mut session = Session::from_run(run).unwrap();
         while session.sim().violations().is_empty() && session.has_future() && session.step() {}
         let change = session.base().protocol.changes()[0];
+        let (is_variant, change) = (matches!(change, RuleChange::Variant(_)), change.name());
         let Some(chain) = causes(&session, Some(Topic::Violation)) else {
-            assert!(Variant::named(change).is_none(), "{change} has no violation");
+            assert!(!is_variant, "{change} has no violation");
             continue;
         };
         println!("== {change}\n{}", text(&chain));
@@ -241,10 +242,7 @@ fn every_counterexample_marks_where_the_standard_rules_differ_and_gives_the_reas
                     )
             }
         };
-        assert!(
-            Variant::named(change).is_none() || !session.actions().iter().any(|it| is_extra(it.command)),
-            "{change}"
-        );
+        assert!(!is_variant || !session.actions().iter().any(|it| is_extra(it.command)), "{change}");
     }
 }
 
@@ -262,7 +260,7 @@ fn a_counterexample_states_the_step_that_goes_wrong() {
         ("check_prev", "node 2 rejects the AppendEntries request; the consistency check fails"),
     ];
     for (change, sentence) in expected {
-        let run = demonstrations().find(|it| it.protocol.changes() == [change]).unwrap();
+        let run = demonstrations().find(|it| it.protocol.changes() == [RuleChange::named(change).unwrap()]).unwrap();
         let mut session = Session::from_run(run).unwrap();
         while session.sim().violations().is_empty() && session.has_future() && session.step() {}
         let chain = text(&causes(&session, Some(Topic::Violation)).unwrap());

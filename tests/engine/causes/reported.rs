@@ -6,7 +6,7 @@ use crate::common::new_run;
 use crate::properties::script::Script;
 use raftwerk::internal::cause::Topic;
 use raftwerk::internal::report::{causes, narration};
-use raftwerk::raft::{Family, ProtocolSettings, ReplicaId, StateMachineRequest};
+use raftwerk::raft::{Family, ProtocolSettings, ReplicaId, Rule, StateMachineRequest};
 use raftwerk::scenario::Run;
 use raftwerk::session::Session;
 use raftwerk::sim::{Command, Durations, LinkConditions, PPM, SyncMode};
@@ -84,7 +84,7 @@ fn a_stale_local_read_is_blamed_on_the_read_mode() {
 #[test]
 fn a_request_can_be_the_cause() {
     check(&open(TRANSFER), Some(Topic::Leader), &["transfer"], &["receives TimeoutNow from"]);
-    let session = play(Family::PAPER.other(), 1, &[vec![(6_000, Command::Resign { replica: LEADER })]], 12_000);
+    let session = play(Family::Classic.other(), 1, &[vec![(6_000, Command::Resign { replica: LEADER })]], 12_000);
     check(&session, Some(Topic::Leader), &["resignation"], &["EndQuorumEpoch"]);
 }
 
@@ -154,7 +154,7 @@ fn a_step_down_ends_with_the_rule_about_higher_terms() {
 #[test]
 fn blocked_links_are_listed_and_a_sync_mode_without_a_duration_is_not_a_cause() {
     let cuts = (1..4).map(|from| (6_000, Command::SetCut { from: ReplicaId(from), to: LEADER, is_cut: true }));
-    let mut session = play(Family::PAPER, 1, &[cuts.collect()], 6_500);
+    let mut session = play(Family::Classic, 1, &[cuts.collect()], 6_500);
     let durations = Durations::new(0, 0, 0, SyncMode::Background);
     session.act_all(&[Command::SetDurations { replica: LEADER, durations }, write(1)]).unwrap();
     session.run_ms(500);
@@ -163,9 +163,10 @@ fn blocked_links_are_listed_and_a_sync_mode_without_a_duration_is_not_a_cause() 
 
 #[test]
 fn a_new_configuration_names_the_voters_that_it_replaces() {
-    let mut session =
-        Session::from_run(demonstrations().find(|it| it.protocol.changes() == ["change_after_own_entry"]).unwrap())
-            .unwrap();
+    let mut session = Session::from_run(
+        demonstrations().find(|it| it.protocol.changes() == [Rule::ChangeAfterOwnEntry.into()]).unwrap(),
+    )
+    .unwrap();
     while session.sim().violations().is_empty() && session.has_future() && session.step() {}
     check(&session, None, &[], &["its voters were [1, 2, 3, 4] until now"]);
 }
@@ -192,7 +193,7 @@ fn a_chain_mentions_the_end_of_a_fault() {
         let ends = (1..5).flat_map(|node| [(LEADER, ReplicaId(node)), (ReplicaId(node), LEADER)]);
         ends.map(|(from, to)| (at_ms, Command::SetCut { from, to, is_cut })).collect()
     };
-    let blocked = play(Family::PAPER, 1, &[links(6_000, true), links(12_000, false)], 14_000);
+    let blocked = play(Family::Classic, 1, &[links(6_000, true), links(12_000, false)], 14_000);
     check(
         &blocked,
         Some(Topic::StepDown),

@@ -27,7 +27,7 @@ fn requests(family: Family) -> Vec<(Command, Topic, &'static [u8])> {
         (change(MemberChange::Remove, 3), Topic::Request, &[2]),
         (change(MemberChange::Add, 4), Topic::Request, &[4]),
     ];
-    if family == Family::PAPER {
+    if family == Family::Classic {
         requests.push((read(1), Topic::Request, &[2, 3]));
         requests.push((Command::Transfer { replica: LEADER, to: Some(ReplicaId(1)) }, Topic::Request, &[2]));
     }

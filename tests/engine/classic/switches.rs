@@ -1,8 +1,8 @@
 //! Shows why each rule of Raft is needed. Each test plays the same events with and without a rule or a fault. Only
 //! the run without the rule, or with the fault, goes wrong.
 
-use raftwerk::raft::classic::{ClassicSettings, Reads, Rule};
-use raftwerk::raft::{ExecutorMode, ProtocolSettings, RoleKind};
+use raftwerk::raft::classic::{ClassicSettings, Reads};
+use raftwerk::raft::{ExecutorMode, ProtocolSettings, RoleKind, Rule};
 use raftwerk::sim::Property;
 use raftwerk_course::demos::raft::{
     Cluster, LIVENESS_DEMOS, SAFETY_DEMOS, THREE_NODES, WITH_LEASE_READS, cluster_with_voters, settings,

@@ -5,7 +5,7 @@ use crate::unsynced::{HOUR_US, crash, power_failure, wait};
 use raftwerk::hunt::{FoundRun, RandomSearch, SearchCriteria};
 use raftwerk::internal::experiment::{Design, Preset, Setting, Study};
 use raftwerk::internal::report::election_forecasts;
-use raftwerk::raft::{Family, ReplicaId};
+use raftwerk::raft::{Family, ReplicaId, Rule};
 use raftwerk::scenario::{InputError, Run};
 use raftwerk::session::Session;
 use raftwerk::sim::{Durations, SyncMode};
@@ -65,7 +65,7 @@ fn a_search_with_slow_disks_finds_only_what_a_disabled_rule_allows() {
                 .search(30_000)
                 .is_none()
         );
-        cluster.protocol.switch("compare_logs", false);
+        cluster.protocol.switch(Rule::CompareLogs, false);
         let found = RandomSearch::new(SearchCriteria { cluster: Some(cluster), ..SearchCriteria::default() }, 0)
             .search(300_000)
             .unwrap();

@@ -1,11 +1,11 @@
 //! Shows why each rule of KRaft is needed. The same events violate a safety property only if the rule is disabled.
 
-use raftwerk::raft::ExecutorMode;
+use raftwerk::raft::{ExecutorMode, Rule};
 use raftwerk_course::demos::kraft::{DEMOS, settings};
 use raftwerk_course::play::Play;
 
 /// Without the rule the property is broken; with it none is.
-fn breaks(rule: &str) {
+fn breaks(rule: Rule) {
     let script = DEMOS.iter().find(|script| script.0 == rule).expect("it has a script");
     let (_, servers, _, events, property) = script;
     for mode in [ExecutorMode::SeparateEvents, ExecutorMode::OnePoll] {
@@ -25,30 +25,30 @@ fn breaks(rule: &str) {
 
 #[test]
 fn safety_requires_one_vote_per_epoch() {
-    breaks("one_vote");
+    breaks(Rule::OneVote);
 }
 
 #[test]
 fn safety_requires_persisting_a_vote_before_sending_it() {
-    breaks("vote_on_disk");
+    breaks(Rule::VoteOnDisk);
 }
 
 #[test]
 fn safety_requires_comparing_logs_before_voting() {
-    breaks("compare_logs");
+    breaks(Rule::CompareLogs);
 }
 
 #[test]
 fn safety_requires_a_record_of_the_current_epoch_before_the_high_watermark_advances() {
-    breaks("own_epoch");
+    breaks(Rule::OwnEpoch);
 }
 
 #[test]
 fn safety_requires_counting_only_voters() {
-    breaks("only_voters");
+    breaks(Rule::OnlyVoters);
 }
 
 #[test]
 fn safety_requires_one_voter_change_at_a_time() {
-    breaks("one_change");
+    breaks(Rule::OneChange);
 }

@@ -35,7 +35,7 @@ fn safe_entries_survive_and_overwritable_ones_are_overwritten() {
     let (mut safe_count, mut overwritten, mut undetermined) = (0, 0, 0);
     for seed in seeds(60) {
         let mut random = Random::new(seed);
-        let mut session = cluster(if seed % 3 == 0 { Family::KRaft } else { Family::PAPER }, seed, &mut random);
+        let mut session = cluster(if seed % 3 == 0 { Family::KRaft } else { Family::Classic }, seed, &mut random);
         let mut safe = Vec::new();
         for _ in 0..40 {
             disturb(&mut session, &mut random);

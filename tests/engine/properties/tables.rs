@@ -109,7 +109,7 @@ fn an_unreachable_state_is_flagged_at_its_cell() {
         let mut table = table(logs);
         cells.into_iter().for_each(|(row, column, text)| table.rows[row].set(column, text));
         let first = evaluate(&table).findings.into_iter().next().expect(logs);
-        let text = finding(&first.problem, Family::PAPER).plain(&[]);
+        let text = finding(&first.problem, Family::Classic).plain(&[]);
         assert!(first.cell == cell && text.starts_with(property), "{logs}: {first:?}");
     }
 }
@@ -118,7 +118,7 @@ fn an_unreachable_state_is_flagged_at_its_cell() {
 fn states_of_real_runs_are_accepted_and_rebuilt() {
     for seed in seeds(60) {
         let mut random = Random::new(seed);
-        let mut session = cluster(Family::PAPER, seed, &mut random);
+        let mut session = cluster(Family::Classic, seed, &mut random);
         for _ in 0..30 {
             disturb(&mut session, &mut random);
             let captured = Table::at_moment(&session);
@@ -173,7 +173,7 @@ fn arbitrary_tables_give_a_finding_or_a_run() {
         }
         let outcome = evaluate(&table);
         assert!(outcome.run.is_some() || !outcome.findings.is_empty());
-        assert!(outcome.findings.iter().all(|it| !finding(&it.problem, Family::PAPER).is_empty()));
+        assert!(outcome.findings.iter().all(|it| !finding(&it.problem, Family::Classic).is_empty()));
         if let Some(run) = outcome.run {
             let mut session = Session::from_run(run).unwrap();
             assert_eq!(session.difference(), None);

@@ -8,7 +8,7 @@ use raftwerk::raft::classic::{
     AppendEntries, AppendEntriesResponse, AppendOutcome, ClassicMessage, EntryId, InstallSnapshot,
     InstallSnapshotResponse, Phase, RequestVote, RequestVoteResponse,
 };
-use raftwerk::raft::{Either, Family, ProtocolSettings, ReplicaId, ReplicaSet, RoleKind};
+use raftwerk::raft::{Either, Family, ProtocolSettings, ReplicaId, ReplicaSet, RoleKind, RuleChange};
 use raftwerk::scenario::Run;
 use raftwerk::session::Session;
 use raftwerk::sim::{Command, NetworkMessage, PPM, Placed, Sim, Stream, TraceEventKind, scale};
@@ -96,7 +96,7 @@ impl Recording {
     pub fn new(seed: u64, change: &str, steps: u32) -> Self {
         let mut random = Stream::of_link(seed, ReplicaId(7), ReplicaId(8));
         let mut draw = |bound: u32| scale(random.draw(), bound);
-        let mut run = Run::of(Family::PAPER);
+        let mut run = Run::of(Family::Classic);
         (run.seed, run.replicas) = (seed, [3, 3, 4, 5][draw(4) as usize]);
         (run.links.latency_min_us, run.links.latency_max_us) = (1_000, [5_000, 40_000, 90_000][draw(3) as usize]);
         run.links.reorder_ppm = PPM / 2 * draw(3);
@@ -105,7 +105,7 @@ impl Recording {
         (raft.snapshot_every, raft.snapshot_keep, raft.snapshot_chunks) = ([0, 0, 4][draw(3) as usize], 0, 1);
         raft.batch = [1, 3, 8][draw(3) as usize];
         raft.options.set_pipelining(draw(2) == 0);
-        assert!(change.is_empty() || run.protocol.apply_change(change), "{change}");
+        assert!(change.is_empty() || run.protocol.apply_change(RuleChange::named(change).unwrap()), "{change}");
         let (omits_terms, sim) = (draw(4) == 0, Session::from_run(run).expect("valid settings").sim().clone());
         let lifetimes = sim.ids().map(|id| (-1.0, id, true)).collect();
         let (calls, flights, disconnected, leaderships, leaders, states) = Default::default();

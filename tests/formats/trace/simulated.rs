@@ -120,7 +120,7 @@ fn kafka_is_simulated_as_kraft_with_its_leader() {
     let follower = "FollowerState(epoch=6, leader=1, voters=[1, 2, 3])";
     let log = transition(1, "Leader(epoch=6)") + &transition(2, follower) + &transition(3, follower);
     let Simulation { session, remarks } = at_end(&log);
-    assert_eq!((session.run().protocol.family(), session.leader()), (Family::KAFKA, Some((ReplicaId(0), 6))));
+    assert_eq!((session.run().protocol.family(), session.leader()), (Family::KRaft, Some((ReplicaId(0), 6))));
     assert_eq!(remarks, [Remark::AssumedLogs]);
 
     // With PreVote, a controller that reaches nobody stays in its epoch.

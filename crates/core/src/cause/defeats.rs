@@ -76,7 +76,7 @@ impl<'a> Builder<'a> {
     /// reason is a restart, adds that restart. `sim` is the cluster just before the note.
     pub fn add_protection(&mut self, node: ReplicaId, note: AnyNote, step: u64, sim: &Sim) -> Option<LeaderProtection> {
         let protocol = &self.session.base().protocol;
-        if note.ballot() != Some(Ballot::HasLeader) || protocol.family() != Family::PAPER {
+        if note.ballot() != Some(Ballot::HasLeader) || protocol.family() != Family::Classic {
             return None;
         }
         let known_leader = |sim: &Sim| sim.status(node).and_then(|status| status.leader);

@@ -12,7 +12,7 @@ use super::builder::{Builder, ESSENTIAL};
 use super::chain::{Event, Hop};
 use super::factor::FactorKind;
 use crate::moves::series_at;
-use crate::raft::{Family, ReplicaId, ReplicaSet, Traffic, Verdict};
+use crate::raft::{Family, ReplicaId, ReplicaSet, Rpc, Traffic, Verdict};
 use crate::requests::{
     AwaitedPeer, Obstacle, Obstacles, PlacedObstacle, flight_obstacle, network_obstacle, node_obstacle,
 };
@@ -216,7 +216,7 @@ impl Period {
 impl Builder<'_> {
     /// How entries and heartbeats reach a follower in this protocol.
     pub fn awaited_replication(&self) -> AwaitedMessage {
-        if self.session.base().protocol.family() == Family::PAPER {
+        if self.session.base().protocol.family() == Family::Classic {
             AwaitedMessage::Heartbeat
         } else {
             AwaitedMessage::Exchange
@@ -241,7 +241,7 @@ impl Builder<'_> {
     }
 
     /// The same, with the lost messages of only one RPC, or else with all but those for clients.
-    pub fn period_of_rpc(&self, leader: ReplicaId, steps: Range<u64>, rpc: Option<&str>) -> Period {
+    pub fn period_of_rpc(&self, leader: ReplicaId, steps: Range<u64>, rpc: Option<Rpc>) -> Period {
         let journal = self.journal;
         let steps = steps.start.max(steps.end.saturating_sub(EVENTS_MAX)).max(journal.start).min(steps.end)..steps.end;
         let (mut outages, mut lost_messages, mut sent_messages) = (Vec::<Outage>::new(), Vec::new(), Vec::<Hop>::new());

@@ -143,7 +143,7 @@ impl<'a> Builder<'a> {
     /// Whether a TimeoutNow request started a campaign.
     pub(super) fn is_transfer(&self, fact: &Fact) -> bool {
         matches!(fact.change, Change::Campaigned { trigger, .. } if trigger.handover_request.is_some())
-            && self.session.base().protocol.family() == Family::PAPER
+            && self.session.base().protocol.family() == Family::Classic
     }
 
     /// Adds why a node sought votes although a leader had been elected.

@@ -14,7 +14,7 @@ use super::factor::FactorKind;
 use super::journal::{Change, Fact};
 use super::obstacles::AwaitedMessage;
 use crate::explain::{entry_on, holders};
-use crate::raft::{ReplicaId, ReplicaSet};
+use crate::raft::{ReplicaId, ReplicaSet, Rule, RuleChange};
 use crate::sim::{Property, Violation};
 
 const DATA_LOSS_KINDS: &[FactorKind] = &[FactorKind::DataLoss, FactorKind::SyncInterval];
@@ -58,7 +58,7 @@ impl Builder<'_> {
         // own epoch. That alone explains its low high watermark, so no disk is suspected.
         if property == Property::LeaderHighWatermark
             && self.entry.is_none()
-            && self.session.base().protocol.changes() == ["own_epoch"]
+            && self.session.base().protocol.changes() == [RuleChange::Disabled(Rule::OwnEpoch)]
         {
             return;
         }

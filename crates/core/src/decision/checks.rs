@@ -8,7 +8,7 @@ use crate::raft::{ProtocolSettings, ReplicaId, ReplicaSet, Value};
 
 /// Whether the check's rule is enabled. A replica still evaluates a disabled rule, but ignores the result.
 pub fn is_enforced(protocol: &ProtocolSettings, check: &Check) -> bool {
-    check.rule.switch.is_none_or(|switch| !protocol.switched_off().contains(&switch))
+    check.rule.switch.is_none_or(|rule| !protocol.has(rule))
 }
 
 /// The same value in a message and on the node that receives it.

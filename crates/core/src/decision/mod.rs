@@ -20,7 +20,7 @@ pub use replay::Replay;
 pub use standard::Departure;
 
 use crate::raft::checks::{Check, RuleName, record};
-use crate::raft::{ChangeError, ReplicaId, RequestError, Verdict};
+use crate::raft::{ChangeError, ReplicaId, RequestError, Rpc, Verdict};
 use crate::session::Session;
 use crate::sim::{HandledInput, InputSource, Sim, TraceEvent, TraceEventKind, inputs_of};
 use event::{Event, Finding};
@@ -64,7 +64,7 @@ impl Decision {
         let peer = if let InputSource::Message(sender) = source { Some(sender) } else { None };
         let answers_fetch = |event: &TraceEvent| {
             matches!(event.kind, TraceEventKind::Sent { summary, .. }
-                if summary.verdict == Verdict::Refused && summary.kind.rpc() == Some("Fetch"))
+                if summary.verdict == Verdict::Refused && summary.kind.rpc() == Some(Rpc::Fetch))
         };
         let rejects_leader_search = (outcome, check.name) == (Outcome::RejectRequest, RuleName::CurrentEpoch)
             && sim.last_step().iter().any(answers_fetch);

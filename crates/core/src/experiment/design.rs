@@ -7,7 +7,7 @@
 
 use super::sweep::{Sweep, SweptParameter};
 use crate::raft::classic::Quorum;
-use crate::raft::{Family, ProtocolSettings};
+use crate::raft::{Family, ProtocolSettings, RuleChange};
 use crate::scenario::v1::ProtocolName;
 use crate::scenario::{Code, InputError, Run};
 use crate::sim::PPM;
@@ -266,7 +266,7 @@ impl Setting {
             SweptParameter::ElectionTimeoutMs => {
                 // Raft keeps the width of its range. KRaft's range always ends at twice its start.
                 let range_width_ms =
-                    if family == Family::PAPER { max_timeout_ms.saturating_sub(min_timeout_ms) } else { value };
+                    if family == Family::Classic { max_timeout_ms.saturating_sub(min_timeout_ms) } else { value };
                 setting.election_timeout_ms = Some([value, value.saturating_add(range_width_ms)]);
             }
             SweptParameter::TimeoutRangeMs => {
@@ -289,7 +289,7 @@ impl Setting {
         // Keep the base run's settings, but not its initial logs and names. Each trial replaces the seed 0.
         let mut run = Run { starts: Vec::new(), names: Vec::new(), title: String::new(), ..base_run.at_start(0) };
         if preset == Preset::Figure16 {
-            if family != Family::PAPER {
+            if family != Family::Classic {
                 return contradiction("protocol", "Figure 16 is an experiment with the paper's Raft");
             }
             run = Run::of(family);
@@ -321,7 +321,11 @@ impl Setting {
             (_, None) => {}
         }
         // `apply_change` and `set_quorum` change the protocol, and return false if it has no such option.
-        if let Some(name) = self.change.as_ref().filter(|name| !run.protocol.apply_change(name)) {
+        if let Some(name) = self
+            .change
+            .as_ref()
+            .filter(|name| !RuleChange::named(name).is_some_and(|change| run.protocol.apply_change(change)))
+        {
             let message = format!("this protocol has no rule or variant “{name}”");
             return Err(InputError::new(Code::NoSuch, "change", message));
         }

@@ -57,7 +57,7 @@ impl Moment {
         }
         // The fetch timeout of a KRaft follower is not random.
         let has_random_timeout = |id| {
-            base_run.protocol.family() == Family::PAPER
+            base_run.protocol.family() == Family::Classic
                 || sim.status(id).is_some_and(|status| status.role != RoleKind::Follower)
         };
         let nodes_with_new_timers =

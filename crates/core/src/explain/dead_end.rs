@@ -18,8 +18,8 @@ fn lowest_log_during_repair(sim: &Sim, leader: ReplicaId, follower: ReplicaId) -
     let shorter_length = sim.log(leader)?.end_offset().min(sim.log(follower)?.end_offset());
     let common_length = divergence_offset(sim, leader, follower, (0, shorter_length));
     // Raft replaces a conflicting entry in one step. KRaft truncates first, and fetches later.
-    let lowest_length =
-        common_length + u64::from(common_length < shorter_length && sim.settings().protocol.family() == Family::PAPER);
+    let lowest_length = common_length
+        + u64::from(common_length < shorter_length && sim.settings().protocol.family() == Family::Classic);
     Some((entry_on(sim, leader, lowest_length.checked_sub(1)?)?.epoch, lowest_length))
 }
 
@@ -36,7 +36,7 @@ fn may_lead(sim: &Sim, id: ReplicaId, nodes_ahead: ReplicaSet) -> bool {
 
 /// Whether a message of a former leader can still change a log.
 fn has_stray_entries(sim: &Sim) -> bool {
-    let is_raft = sim.settings().protocol.family() == Family::PAPER;
+    let is_raft = sim.settings().protocol.family() == Family::Classic;
     sim.flights().any(|(key, flight)| {
         let summary = flight.message.summary();
         // Entries travel in Raft's requests, but in KRaft's Fetch responses, where even an empty one can truncate a

@@ -138,7 +138,7 @@ pub fn is_protected(sim: &Sim, &Segment { last_offset, entry, holders, .. }: &Se
     // KRaft, even a Fetch response without entries can.
     let has_conflicting_message = sim.flights().map(|(_, flight)| flight.message.summary()).any(|summary| {
         let may_truncate = summary.traffic() == Traffic::Entries && summary.verdict != Verdict::Refused
-            || sim.settings().protocol.family() != crate::raft::Family::PAPER
+            || sim.settings().protocol.family() != crate::raft::Family::Classic
                 && summary.traffic() == Traffic::Heartbeats;
         may_truncate && summary.epoch > entry.epoch && !has_holding_leader(summary.epoch)
     });

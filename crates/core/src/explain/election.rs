@@ -65,7 +65,7 @@ pub fn has_active_leader(sim: &Sim, id: ReplicaId) -> bool {
     let followed_leader = sim.status(id).and_then(|status| status.leader);
     followed_leader.or_else(|| sim.leader().map(|(leader, _)| leader)).is_some_and(|leader| {
         // A KRaft follower hears from its leader only in response to its own requests.
-        let leader_sends_unasked = sim.settings().protocol.family() == Family::PAPER;
+        let leader_sends_unasked = sim.settings().protocol.family() == Family::Classic;
         let is_in_touch =
             id == leader || delivers(sim, leader, id) && (leader_sends_unasked || delivers(sim, id, leader));
         is_running(sim, leader)

@@ -1,7 +1,7 @@
 //! Which nodes hold a log entry, and whether it is committed. An entry is identified by its offset and its term.
 
 use super::answer::{QuestionAnswer, saturating_u8};
-use crate::raft::{Entry, Log, Replica, ReplicaId, ReplicaSet};
+use crate::raft::{Entry, Log, Replica, ReplicaId, ReplicaSet, Rule};
 use crate::sim::Sim;
 
 /// Whether two entries have the same term and payload. At one offset and term, the payloads differ only if a safety
@@ -128,5 +128,5 @@ pub(super) fn divergence_offset(sim: &Sim, leader: ReplicaId, id: ReplicaId, (mu
 
 /// Whether the rule of §5.4.2 is disabled, so that enough replicas also commit an entry of an earlier term.
 pub fn commits_older_by_count(sim: &Sim) -> bool {
-    sim.settings().protocol.switched_off().iter().any(|rule| ["count_own_term", "own_epoch"].contains(rule))
+    [Rule::CountOwnTerm, Rule::OwnEpoch].into_iter().any(|rule| sim.settings().protocol.has(rule))
 }

@@ -9,7 +9,8 @@
 use super::election::{delivers, has_quorum, is_leader_undisturbed, votes_cast};
 use super::entry::{divergence_offset, voting_holders};
 use crate::raft::{
-    AnyNote, Entry, NoteCategory, Payload, Replica, ReplicaId, ReplicaSet, RequestError, RoleKind, Status, Votes,
+    AnyNote, Entry, NoteCategory, Payload, Replica, ReplicaId, ReplicaSet, RequestError, RoleKind, Rule, RuleChange,
+    Status, Variant, Votes,
 };
 use crate::sim::{Command, Property, Sim, TraceEvent, TraceEventKind, Violation};
 
@@ -309,9 +310,38 @@ fn is_split_vote(sim: &Sim, epoch: u32, candidates: ReplicaSet) -> bool {
     candidates.len() > 1
         && !had_leader
         && candidates.iter().all(is_blocked_by_rivals)
-        && !sim.settings().protocol.changes().iter().any(|rule| {
-            ["one_vote", "volatile_vote", "volatile_term", "clear_vote_on_append", "count_stale_votes"].contains(rule)
-        })
+        && !sim.settings().protocol.changes().into_iter().any(can_count_a_voter_twice)
+}
+
+/// Whether a node's vote for one candidate may still leave it counted by another.
+const fn can_count_a_voter_twice(change: RuleChange) -> bool {
+    match change {
+        RuleChange::Disabled(rule) => matches!(rule, Rule::OneVote),
+        RuleChange::Quorum => false,
+        RuleChange::Variant(variant) => match variant {
+            Variant::VolatileVote | Variant::VolatileTerm | Variant::ClearVoteOnAppend | Variant::CountStaleVotes => {
+                true
+            }
+            Variant::VolatileLog
+            | Variant::PersistentCommit
+            | Variant::LongestLogWins
+            | Variant::LastTermOnly
+            | Variant::StrictlyNewerLog
+            | Variant::ResetOnAnyVoteRequest
+            | Variant::NoResetOnVote
+            | Variant::ResetOnHigherTerm
+            | Variant::KeepVoteAcrossTerms
+            | Variant::CommitToLogEnd
+            | Variant::CommitBeforeCheck
+            | Variant::CommitIfOnAll
+            | Variant::MatchFromLogEnd
+            | Variant::MatchCanDecrease
+            | Variant::NextIndexFromStart
+            | Variant::UseStaleResponses
+            | Variant::NoResetOnAppend
+            | Variant::NoResetOnRejectedAppend => false,
+        },
+    }
 }
 
 /// The latest epoch with an election or a pre-vote in progress, and its headline. `None` if there is neither.

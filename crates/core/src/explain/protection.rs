@@ -1,20 +1,36 @@
 //! Which safety property each rule of the protocols protects.
 
+use crate::raft::Rule;
 use crate::sim::Property;
 
-/// The safety property that a rule protects, given the rule's name in scenario files. `None` if disabling the rule
-/// affects only liveness.
+/// The safety property that a rule protects. `None` if disabling the rule affects only liveness.
 #[must_use]
-pub fn protected_property(rule: &str) -> Option<Property> {
+pub const fn protected_property(rule: Rule) -> Option<Property> {
     Some(match rule {
-        "one_vote" | "vote_on_disk" | "joint" => Property::ElectionSafety,
-        "check_prev" => Property::LogMatching,
-        "sessions_in_snapshot" => Property::StateMachineSafety,
-        "own_epoch" => Property::LeaderHighWatermark,
-        "run_once" => Property::ExactlyOnce,
-        "pre_vote_lease" | "catch_up" | "transfer_when_caught_up" => return None,
-        "round_for_reads" | "own_entry_for_reads" => Property::LinearizableReads,
-        lease if lease.starts_with("lease") => Property::LinearizableReads,
-        _ => Property::LeaderCompleteness,
+        Rule::OneVote | Rule::VoteOnDisk | Rule::Joint => Property::ElectionSafety,
+        Rule::CheckPrev => Property::LogMatching,
+        Rule::SessionsInSnapshot => Property::StateMachineSafety,
+        Rule::OwnEpoch => Property::LeaderHighWatermark,
+        Rule::RunOnce => Property::ExactlyOnce,
+        Rule::PreVoteLease | Rule::CatchUp | Rule::TransferWhenCaughtUp => return None,
+        Rule::RoundForReads
+        | Rule::OwnEntryForReads
+        | Rule::LeaseNeedsVotes
+        | Rule::LeaseAndRestart
+        | Rule::LeaseAndTerms
+        | Rule::LeaseAndTransfer => Property::LinearizableReads,
+        Rule::EntriesOnDisk
+        | Rule::CompareLogs
+        | Rule::CountOwnTerm
+        | Rule::CutAtConflict
+        | Rule::RefuseOldTerm
+        | Rule::KeepKnown
+        | Rule::ConfigFromLog
+        | Rule::ConfigRollsBack
+        | Rule::OneChange
+        | Rule::ChangeAfterOwnEntry
+        | Rule::BothMajorities
+        | Rule::RemovedDoesNotCount
+        | Rule::OnlyVoters => Property::LeaderCompleteness,
     })
 }

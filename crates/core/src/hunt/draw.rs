@@ -3,10 +3,11 @@
 //! `scale(random.draw(), n)` is a random number below `n`. A seed must keep producing the same run, so the order of the
 //! draws matters. A *record* is a [`Run`], and `Classic` is the paper's Raft.
 
-use crate::raft::classic::{self, Backtracking, ClassicSettings, Reads, Variant, WhenRefused};
+use crate::raft::classic::{self, Backtracking, ClassicSettings, Reads, WhenRefused};
 use crate::raft::kraft::{Bootstrap, KRaftSettings, Rules, VoterSource};
 use crate::raft::{
-    ClientSettings, ExecutorMode, Family, MemberChange, ProtocolSettings, ReplicaId, ReplicaSet, StateMachineRequest,
+    ClientSettings, ExecutorMode, Family, MemberChange, ProtocolSettings, ReplicaId, ReplicaSet, RuleChange,
+    StateMachineRequest,
 };
 use crate::scenario::Run;
 use crate::sim::{
@@ -57,10 +58,10 @@ pub fn random_cluster(seed: u64) -> Run {
 /// The cluster for a seed with one rule disabled or varied, or `None` if its protocol does not have the rule. The
 /// settings are adjusted so that the rule takes effect.
 #[must_use]
-pub fn random_cluster_without_rule(rule: &str, seed: u64) -> Option<Run> {
+pub fn random_cluster_with_change(change: RuleChange, seed: u64) -> Option<Run> {
     let mut run = random_cluster(seed);
     if let ProtocolSettings::Classic(settings) = &mut run.protocol
-        && rule.starts_with("lease_")
+        && matches!(change, RuleChange::Disabled(rule) if rule.is_about_leases())
     {
         settings.reads = Reads::Lease;
         settings.rules.check_quorum = true;
@@ -70,24 +71,23 @@ pub fn random_cluster_without_rule(rule: &str, seed: u64) -> Option<Run> {
     }
     if let ProtocolSettings::Classic(settings) = &mut run.protocol
         && settings.reads == Reads::Lease
-        && Variant::named(rule).is_some_and(|variant| !variant.supports_leases())
+        && matches!(change, RuleChange::Variant(variant) if !variant.supports_leases())
     {
         settings.reads = Reads::Index;
     }
-    run.protocol.apply_change(rule).then_some(run)
+    run.protocol.apply_change(change).then_some(run)
 }
 
-/// A three-node cluster whose elections take the fewest messages. Returns `None` if the protocol does not have the rule
-/// `disabled_rule`.
+/// A three-node cluster whose elections take the fewest messages. Returns `None` if the protocol cannot have `change`.
 #[must_use]
-pub fn minimal_cluster(family: Family, disabled_rule: Option<&str>) -> Option<Run> {
+pub fn minimal_cluster(family: Family, change: Option<RuleChange>) -> Option<Run> {
     let link_conditions = LinkConditions { latency_min_us: 1_000, latency_max_us: 1_000, ..LinkConditions::default() };
     let mut protocol = ProtocolSettings::of(family);
     if let ProtocolSettings::KRaft(settings) = &mut protocol {
         settings.rules.pre_vote = false;
     }
     let mut run = Run { replicas: 3, links: link_conditions, protocol, ..Run::of(family) };
-    disabled_rule.is_none_or(|rule| run.protocol.apply_change(rule)).then_some(run)
+    change.is_none_or(|change| run.protocol.apply_change(change)).then_some(run)
 }
 
 /// Whether the Raft clients use separate events instead of one poll. Each protocol gets both modes.

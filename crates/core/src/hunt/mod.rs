@@ -10,7 +10,7 @@ mod replay;
 mod search;
 mod shrink;
 
-pub use draw::{minimal_cluster, random_cluster, random_cluster_without_rule, random_command};
+pub use draw::{minimal_cluster, random_cluster, random_cluster_with_change, random_command};
 pub use exhaustive::{Bounds, ExhaustiveSearch};
 pub use random::RandomRun;
 pub use replay::{FoundRun, SearchFinding};

@@ -1,9 +1,9 @@
 //! Plays random runs until one violates a safety property or meets a condition.
 
-use super::draw::{random_cluster, random_cluster_without_rule};
+use super::draw::{random_cluster, random_cluster_with_change};
 use super::random::RandomRun;
 use super::replay::{FoundRun, depends_on_rule_change, run_until_condition};
-use crate::raft::Family;
+use crate::raft::{Family, RuleChange};
 use crate::scenario::Run;
 use crate::session::Condition;
 
@@ -17,7 +17,7 @@ pub struct SearchCriteria {
     pub cluster: Option<Run>,
     /// Only clusters with this protocol.
     pub family: Option<Family>,
-    /// A rule to disable, or a rule variant.
+    /// The name of a rule to disable, or of a rule variant.
     pub rule_change: Option<String>,
     /// The condition to find, or `None` to find a violation of any safety property.
     pub condition: Option<Condition>,
@@ -26,19 +26,23 @@ pub struct SearchCriteria {
 impl SearchCriteria {
     /// The cluster for a seed, or `None` if it does not match the criteria.
     fn cluster_for_seed(&self, seed: u64) -> Option<Run> {
-        let run = match (&self.cluster, &self.rule_change) {
-            (Some(cluster), rule) => {
+        let change = match &self.rule_change {
+            Some(name) => Some(RuleChange::named(name)?),
+            None => None,
+        };
+        let run = match (&self.cluster, change) {
+            (Some(cluster), change) => {
                 let mut run = cluster.at_start(seed);
-                if let Some(rule) = rule {
-                    run.protocol.apply_change(rule);
+                if let Some(change) = change {
+                    run.protocol.apply_change(change);
                 }
                 // The change may conflict with one that the cluster already has.
                 return run.validate().is_ok().then_some(run);
             }
             (None, None) => random_cluster(seed),
             // Three to five nodes are easy to break, and easy to understand.
-            (None, Some(rule)) => {
-                random_cluster_without_rule(rule, seed).filter(|run| (3..=5).contains(&run.replicas))?
+            (None, Some(change)) => {
+                random_cluster_with_change(change, seed).filter(|run| (3..=5).contains(&run.replicas))?
             }
         };
         let matches_family = self.family.is_none_or(|family| family == run.protocol.family());

@@ -2,7 +2,7 @@
 
 use super::movement::{MessageKind, NamedMessage};
 use super::story::{BID_LATENCY_US, bids, is_saved};
-use crate::raft::{AnyKind, MessageSummary, ReplicaId, Traffic, Verdict};
+use crate::raft::{AnyKind, MessageSummary, ReplicaId, Rpc, Traffic, Verdict};
 use crate::session::Session;
 use crate::sim::{Command, SendOutcome, TraceEvent, TraceEventKind, client_id};
 use std::cmp::Reverse;
@@ -10,7 +10,7 @@ use std::collections::BTreeSet;
 
 impl MessageKind {
     fn of(summary: &MessageSummary<AnyKind>) -> Option<Self> {
-        let is_vote = matches!(summary.kind.rpc(), Some("RequestVote" | "Vote" | "PreVote"));
+        let is_vote = summary.kind.rpc().is_some_and(Rpc::is_vote);
         let (is_client, has_entries) = (summary.traffic() == Traffic::Clients, summary.entries > 0);
         Some(match (summary.kind.rpc(), summary.verdict) {
             (None, Verdict::Request) if is_client => Self::ClientRequest,
@@ -18,17 +18,17 @@ impl MessageKind {
             (_, Verdict::Request) if is_vote => Self::VoteRequest,
             (_, Verdict::Refused) if is_vote => Self::RefusedVote,
             _ if is_vote => Self::GrantedVote,
-            (Some("AppendEntries" | "Fetch"), Verdict::Refused) => Self::Rejection,
-            (Some("AppendEntries"), Verdict::Request) if has_entries => Self::Entries,
-            (Some("AppendEntries"), Verdict::Request) => Self::Heartbeat,
-            (Some("AppendEntries"), _) => Self::Acknowledgement,
-            (Some("Fetch"), Verdict::Request) => Self::Fetch,
-            (Some("Fetch"), _) if has_entries => Self::Entries,
-            (Some("Fetch"), _) => Self::FetchResponse,
-            (Some("InstallSnapshot"), Verdict::Request) => Self::Snapshot,
-            (Some("BeginQuorumEpoch"), Verdict::Request) => Self::BeginQuorumEpoch,
-            (Some("EndQuorumEpoch"), Verdict::Request) => Self::EndQuorumEpoch,
-            (Some("TimeoutNow"), _) => Self::TimeoutNow,
+            (Some(Rpc::AppendEntries | Rpc::Fetch), Verdict::Refused) => Self::Rejection,
+            (Some(Rpc::AppendEntries), Verdict::Request) if has_entries => Self::Entries,
+            (Some(Rpc::AppendEntries), Verdict::Request) => Self::Heartbeat,
+            (Some(Rpc::AppendEntries), _) => Self::Acknowledgement,
+            (Some(Rpc::Fetch), Verdict::Request) => Self::Fetch,
+            (Some(Rpc::Fetch), _) if has_entries => Self::Entries,
+            (Some(Rpc::Fetch), _) => Self::FetchResponse,
+            (Some(Rpc::InstallSnapshot), Verdict::Request) => Self::Snapshot,
+            (Some(Rpc::BeginQuorumEpoch), Verdict::Request) => Self::BeginQuorumEpoch,
+            (Some(Rpc::EndQuorumEpoch), Verdict::Request) => Self::EndQuorumEpoch,
+            (Some(Rpc::TimeoutNow), _) => Self::TimeoutNow,
             _ => return None,
         })
     }

@@ -85,7 +85,7 @@ fn first_move(sim: &Sim, family: Family, series: Series<'_>) -> (MoveKind, usize
             MoveKind::Wall { drops_all_crossing: is_by_hand && crossing_count + walls.len() == length }
         }
         (_, Command::Append { replica, .. }) if is_leader(sim, replica) => {
-            MoveKind::Write { ends_linger: length > 1 || is_by_hand && family == Family::PAPER }
+            MoveKind::Write { ends_linger: length > 1 || is_by_hand && family == Family::Classic }
         }
         _ => MoveKind::Literal,
     };

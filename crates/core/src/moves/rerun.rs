@@ -429,7 +429,7 @@ impl Rerun {
             let leader = self.leader_for(session, original, event_budget)?;
             action = readdressed(action, leader).unwrap_or(action);
         }
-        if let Some(node) = intended.joining_node.filter(|_| session.base().protocol.family() != Family::PAPER) {
+        if let Some(node) = intended.joining_node.filter(|_| session.base().protocol.family() != Family::Classic) {
             catch_up(session, action.place(), node).map_err(|_| Failure::Hindered(Hindrance::RunIsFull))?;
         }
         if is_forced_timeout(action) {

@@ -176,7 +176,7 @@ fn add_results(turns: &mut Vec<Turn>, original: &Session) {
 /// The turns of a whole run, followed by its scheduled actions.
 pub(super) fn turns_of(original: &Session) -> Vec<Turn> {
     let mut turns: Vec<Turn> = Vec::new();
-    let leader_brings_up_to_date = original.base().protocol.family() == Family::PAPER;
+    let leader_brings_up_to_date = original.base().protocol.family() == Family::Classic;
     visit_moves(original, 0..u64::MAX, &mut |sim, made_move| {
         let action = made_move.actions[0];
         let mut joining_node = added_voter(action.command);

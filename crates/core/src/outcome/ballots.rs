@@ -3,7 +3,7 @@
 //! It serves both the elections that are steered to an outcome and those that are left to chance.
 
 use crate::explain::{is_running, reach};
-use crate::raft::{AnyNote, Ballot, Log, ReplicaId, ReplicaSet, RoleKind, Status, Voters};
+use crate::raft::{AnyNote, Ballot, Log, ReplicaId, ReplicaSet, RoleKind, Rule, Status, Variant, Voters};
 use crate::sim::{Sim, TraceEventKind};
 use serde::{Deserialize, Serialize};
 
@@ -80,9 +80,8 @@ impl Ballots {
     /// Reads the responses so far from the state.
     pub fn new(sim: &Sim, term: u32) -> Self {
         let (protocol, candidacies) = (&sim.settings().protocol, vec![Candidacy::default(); sim.replicas().into()]);
-        let is_rule_changed = |name| protocol.changes().contains(&name);
-        let is_vote_final = !is_rule_changed("one_vote") && !is_rule_changed("keep_vote_across_terms");
-        let compares_logs = !is_rule_changed("compare_logs") && !protocol.changes_log_comparison();
+        let is_vote_final = !protocol.has(Rule::OneVote) && !protocol.has(Variant::KeepVoteAcrossTerms);
+        let compares_logs = !protocol.has(Rule::CompareLogs) && !protocol.changes_log_comparison();
         let mut ballots =
             Self { term, winner: None, candidacies, voters_with_leader: ReplicaSet::default(), is_vote_final };
         let votes_in_term =

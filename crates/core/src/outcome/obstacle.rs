@@ -63,7 +63,7 @@ pub(super) struct Proofs<'a> {
 impl<'a> Proofs<'a> {
     pub fn new(session: &'a Session, term: u32) -> Self {
         let sim = session.sim();
-        let is_classic_raft = sim.settings().protocol.family() == Family::PAPER;
+        let is_classic_raft = sim.settings().protocol.family() == Family::Classic;
         let has_changed_members = session
             .actions()
             .iter()

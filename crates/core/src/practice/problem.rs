@@ -8,9 +8,8 @@ use super::play::{Decision, play};
 use super::random::RandomStream;
 use super::response::Response;
 use super::run::PracticeRun;
-use crate::raft::ReplicaId;
-use crate::raft::classic::Rule;
 use crate::raft::classic::RuleOptions;
+use crate::raft::{ReplicaId, Rule};
 use crate::scenario;
 use std::ops::Range;
 
@@ -52,8 +51,8 @@ impl Problem {
     pub fn generate(kind: Kind, seed: u64) -> Option<Self> {
         let (case, mut random) = kind.draw_case(seed);
         // For a bug problem, the cluster runs without the rule that decides the case.
-        let is_disabled = |rule: &Rule| kind == Kind::Bug && case.rule().switch == Some(rule.name());
-        let disabled_rules = RuleOptions::ORIGINAL.without(Rule::ALL.into_iter().filter(is_disabled));
+        let is_disabled = |rule: &Rule| kind == Kind::Bug && case.rule().switch == Some(*rule);
+        let disabled_rules = RuleOptions::ORIGINAL.without(Rule::OF_RAFT.into_iter().filter(is_disabled));
         // The index of the faulty event in a bug problem. It is drawn before the search, so that every index is equally
         // likely.
         let violation_index = random.index(BUG_EVENT_COUNT);

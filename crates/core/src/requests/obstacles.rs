@@ -7,7 +7,7 @@
 use super::{OpenRequest, Request, Wait, committers};
 use crate::explain::{acknowledged, delivers, holders};
 use crate::milestone::uncommitted_entries;
-use crate::raft::{Family, ReplicaId, ReplicaSet, Traffic, Voters};
+use crate::raft::{Family, ReplicaId, ReplicaSet, Rpc, Traffic, Voters};
 use crate::sim::{DeliveryKey, Flight, Sim, WorkKind};
 use serde::Serialize;
 
@@ -67,9 +67,9 @@ pub enum Block {
     /// The request cannot do without these nodes.
     OutOfReach(ReplicaSet),
     /// A message of this RPC is held.
-    Held(&'static str),
+    Held(Rpc),
     /// A message of this RPC is gone, and nobody will send it again.
-    Lost(&'static str),
+    Lost(Rpc),
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -77,7 +77,7 @@ pub struct Obstacles {
     /// The leader's entry that a majority must acknowledge.
     pub awaited_offset: Option<u64>,
     /// The RPC that the request waits for, if that is sent only once.
-    pub single_rpc: Option<&'static str>,
+    pub single_rpc: Option<Rpc>,
     /// Whether a message of `single_rpc` is gone. Removing the other obstacles then does not help.
     pub is_lost: bool,
     /// Whether the leader must commit an entry from its own term, and has none (§5.4.2).
@@ -146,7 +146,7 @@ struct Need<'a> {
     offset: Option<u64>,
     /// The nodes that already store the entry at `offset`.
     holders: ReplicaSet,
-    single_rpc: Option<&'static str>,
+    single_rpc: Option<Rpc>,
 }
 
 impl<'a> Need<'a> {
@@ -169,17 +169,17 @@ impl<'a> Need<'a> {
                 Self { offset: Some(offset), holders, ..from_majority(acknowledged(sim, node, offset)) }
             }
             (Wait::Confirmation, Request::Read(read)) => from_majority(sim.read_confirmers(node, read)),
-            (Wait::ReadIndex, _) => Self { peers: known_leader(), single_rpc: Some("ReadIndex"), ..need },
+            (Wait::ReadIndex, _) => Self { peers: known_leader(), single_rpc: Some(Rpc::ReadIndex), ..need },
             // A KRaft leader first asks the new voter which versions it supports.
-            (Wait::CatchUp { nodes }, _) if sim.settings().protocol.family() == Family::KAFKA => {
-                Self { peers: nodes, single_rpc: Some("ApiVersions"), ..need }
+            (Wait::CatchUp { nodes }, _) if sim.settings().protocol.family() == Family::KRaft => {
+                Self { peers: nodes, single_rpc: Some(Rpc::ApiVersions), ..need }
             }
             (Wait::CatchUp { nodes }, _) => Self { peers: nodes, ..need },
             // A target that has started its election has left the leader's term.
             (Wait::Takeover, Request::Transfer { to })
                 if sim.status(to).map(|own| own.epoch) <= status.map(|own| own.epoch) =>
             {
-                Self { peers: ReplicaSet::only(to), single_rpc: Some("TimeoutNow"), ..need }
+                Self { peers: ReplicaSet::only(to), single_rpc: Some(Rpc::TimeoutNow), ..need }
             }
             // The node may lack the entries. Any leader can supply them, so this one is not essential.
             (Wait::Apply, _) => {
@@ -211,7 +211,7 @@ impl<'a> Need<'a> {
             return false;
         }
         // A KRaft follower acknowledges an entry with its next Fetch, for which it needs no request.
-        let fetches_again = sim.settings().protocol.family() == Family::KAFKA && self.holders.contains(peer);
+        let fetches_again = sim.settings().protocol.family() == Family::KRaft && self.holders.contains(peer);
         let gets_request = delivers(sim, node, peer)
             || self.is_travelling(peer, node)
             || sim.has_unfinished_work(peer)
@@ -280,7 +280,7 @@ impl<'a> Need<'a> {
     fn block(&self) -> Option<Block> {
         let (sim, node) = (self.sim, self.node);
         // The target of a transfer can take over without the leader.
-        if self.single_rpc == Some("TimeoutNow") && self.peers.iter().any(|peer| self.is_travelling(peer, node)) {
+        if self.single_rpc == Some(Rpc::TimeoutNow) && self.peers.iter().any(|peer| self.is_travelling(peer, node)) {
             let stopped_target = self.peers_where(|peer| sim.replica(peer).is_none() || sim.is_paused(peer));
             return (!stopped_target.is_empty()).then_some(Block::OutOfReach(stopped_target));
         }

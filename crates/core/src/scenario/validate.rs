@@ -5,10 +5,10 @@
 //! scenario file, such as `commands[3].command`, so that the error can name the field.
 
 use super::run::{Run, Start};
-use crate::raft::classic::{ClassicSettings, Reads, Rule, Variant};
+use crate::raft::classic::{ClassicSettings, Reads, Variant};
 use crate::raft::kraft::KRaftSettings;
 use crate::raft::{
-    BATCH_ENTRIES, ProtocolSettings, REPLICAS_MAX, ReplicaId, ReplicaSet, StateEdit, TASKS_AT_ONCE_MAX, Voters,
+    BATCH_ENTRIES, ProtocolSettings, REPLICAS_MAX, ReplicaId, ReplicaSet, Rule, StateEdit, TASKS_AT_ONCE_MAX, Voters,
 };
 use crate::sim::{CLIENTS_MAX, Command, Durations, EventName, LinkConditions, PPM, client_number};
 use std::ops::RangeInclusive;
@@ -352,7 +352,7 @@ fn check_variants(raft: &ClassicSettings, replicas: u8) -> Result<(), InputError
             .variants()
             .filter(|&other| other != variant && other.standard_rule() == rule)
             .map(Variant::name);
-        let disabled_rules = raft.options.iter().map(Rule::name).filter(|&name| rule.switch == Some(name));
+        let disabled_rules = raft.options.iter().filter(|&disabled| rule.switch == Some(disabled)).map(Rule::name);
         if let Some(other) = rival_variants.chain(disabled_rules).next() {
             return conflict("variants", format!("{} and {other} change the same rule", variant.name()));
         }

@@ -68,7 +68,7 @@ pub(super) fn node_names(table: &Table) -> Vec<String> {
 /// A run with the table's settings, names and disks, but no commands yet.
 fn initial_run(table: &Table, state: &State) -> Run {
     let mut run = table.settings();
-    let is_raft = run.protocol.family() == Family::PAPER;
+    let is_raft = run.protocol.family() == Family::Classic;
     let initial_disk = |node: &Node| {
         let (epoch, voted) = match state.leader() {
             // KRaft elects its leader, so the nodes start in the epoch before, if the logs allow that.
@@ -145,7 +145,7 @@ fn apply(session: &mut Session, commands: impl IntoIterator<Item = Command>) -> 
 
 fn build(table: &Table, state: &State) -> Result<Run, Finding> {
     let run = initial_run(table, state);
-    let (link_conditions, is_raft) = (run.links, run.protocol.family() == Family::PAPER);
+    let (link_conditions, is_raft) = (run.links, run.protocol.family() == Family::Classic);
     let mut session = Session::from_run(run).map_err(|error| {
         let row_with_bad_name = (0..table.rows.len()).find(|row| error.path == format!("names[{row}]"));
         Problem::Invalid(error).at(row_with_bad_name.map_or(Cell::All, |row| Cell::Text(row, Column::Name)))

@@ -47,7 +47,7 @@ impl Table {
                 self.rows.iter_mut().for_each(|row| columns.iter().for_each(|&column| row.set(column, "")));
             }
         }
-        if self.settings().protocol.family() != Family::PAPER
+        if self.settings().protocol.family() != Family::Classic
             && has_problem(self, |problem| *problem == Problem::NotElected)
         {
             self.rows.iter_mut().filter(|row| row.role == Role::Leader).for_each(|row| row.role = Role::Follower);
@@ -100,7 +100,7 @@ fn table_role(sim: &Sim, id: ReplicaId) -> Role {
         _ if !sim.voters().contains(id) => Role::Spare,
         None => Role::Crashed,
         Some(RoleKind::Leader) => Role::Leader,
-        Some(RoleKind::Candidate) if sim.settings().protocol.family() == Family::PAPER => Role::Candidate,
+        Some(RoleKind::Candidate) if sim.settings().protocol.family() == Family::Classic => Role::Candidate,
         Some(_) => Role::Follower,
     }
 }

@@ -4,6 +4,7 @@
 use crate::nodes::ids;
 use crate::script::{Script, Timeouts, initial_state};
 use crate::steps::link_with_latency;
+use raftwerk::raft::Rule;
 use raftwerk::raft::classic::ClassicSettings;
 use raftwerk::raft::kraft::KRaftSettings;
 use raftwerk::scenario::Run;
@@ -28,8 +29,8 @@ pub fn kraft_with_brokers(broker_count: u8, configure: impl FnOnce(&mut KRaftSet
     Script::kraft(1, broker_count, settings).session.base().clone()
 }
 
-pub fn without_rule(mut cluster: Run, rule_name: &str) -> Run {
-    cluster.protocol.switch(rule_name, false);
+pub fn without_rule(mut cluster: Run, rule: Rule) -> Run {
+    cluster.protocol.switch(rule, false);
     cluster
 }
 

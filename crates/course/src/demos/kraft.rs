@@ -9,20 +9,20 @@
 //! - `x` drops all messages, `cut2` isolates node 2, and `heal` restores the network.
 
 use raftwerk::raft::kraft::{Bootstrap, KRaftSettings, Rules, VoterSource};
-use raftwerk::raft::{ProtocolSettings, ReplicaSet};
+use raftwerk::raft::{ProtocolSettings, ReplicaSet, Rule};
 use raftwerk::sim::Property;
 
 /// The rule, the number of nodes, how many of them are observers, the events, and the violated property.
-pub type Demo = (&'static str, u8, u8, &'static str, Property);
+pub type Demo = (Rule, u8, u8, &'static str, Property);
 
 pub const DEMOS: [Demo; 6] = [
-    ("one_vote", 3, 0, "T1 T2 1>3 2>3 *", Property::ElectionSafety),
-    ("vote_on_disk", 3, 0, "T1 1>3 K3 U3 T2 2>3 *", Property::ElectionSafety),
-    ("compare_logs", 3, 0, "T1 * P1 *12 K1 T3 *23", Property::LeaderCompleteness),
+    (Rule::OneVote, 3, 0, "T1 T2 1>3 2>3 *", Property::ElectionSafety),
+    (Rule::VoteOnDisk, 3, 0, "T1 1>3 K3 U3 T2 2>3 *", Property::ElectionSafety),
+    (Rule::CompareLogs, 3, 0, "T1 * P1 *12 K1 T3 *23", Property::LeaderCompleteness),
     // The 70 records exceed one Fetch response, so the first responses have no record of the new epoch.
-    ("own_epoch", 3, 0, "T1 * P1x70 x K1 T3 3>2 2>3 x K3 U1 T1 *12 K1 U3 T3 *23", Property::LeaderHighWatermark),
-    ("only_voters", 5, 2, "T1 *123 +1000 * cut2 cut3 P1 *145 K1 heal T2 *23", Property::LeaderCompleteness),
-    ("one_change", 5, 0, "T1 * cut1 rm5@1 rm4@1 rm3@1 rm2@1 P1 T2 *2345", Property::LeaderCompleteness),
+    (Rule::OwnEpoch, 3, 0, "T1 * P1x70 x K1 T3 3>2 2>3 x K3 U1 T1 *12 K1 U3 T3 *23", Property::LeaderHighWatermark),
+    (Rule::OnlyVoters, 5, 2, "T1 *123 +1000 * cut2 cut3 P1 *145 K1 heal T2 *23", Property::LeaderCompleteness),
+    (Rule::OneChange, 5, 0, "T1 * cut1 rm5@1 rm4@1 rm3@1 rm2@1 P1 T2 *2345", Property::LeaderCompleteness),
 ];
 
 /// The settings of a demo, with its rule on or off.
@@ -41,12 +41,12 @@ pub fn settings((rule, node_count, observer_count, ..): &Demo, is_rule_on: bool)
         rules: Rules { pre_vote: false, ..Rules::ON },
         ..KRaftSettings::default()
     });
-    settings.switch(rule, is_rule_on);
+    settings.switch(*rule, is_rule_on);
     settings
 }
 
 /// For each demo: its rule, the settings without that rule, the number of nodes, and the events.
-pub(super) fn demos() -> Vec<(&'static str, ProtocolSettings, u8, &'static str)> {
+pub(super) fn demos() -> Vec<(Rule, ProtocolSettings, u8, &'static str)> {
     DEMOS
         .iter()
         .map(|demo @ &(rule, node_count, _, events, _)| (rule, settings(demo, false), node_count, events))

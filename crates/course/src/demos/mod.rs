@@ -7,8 +7,7 @@ pub mod raft;
 use crate::plain::uncompressed_link;
 use crate::play::Play;
 use raftwerk::internal::explain::protected_property;
-use raftwerk::internal::report::wording::language;
-use raftwerk::raft::{Impact, ProtocolSettings, Variant};
+use raftwerk::raft::{Impact, ProtocolSettings, Rule, Variant};
 use raftwerk::scenario::Run;
 use raftwerk::session::Session;
 use std::collections::BTreeMap;
@@ -26,11 +25,10 @@ pub fn generate() -> [(String, String); 3] {
 /// Plays a protocol's demos, and checks that a demo ends in a violation if and only if its rule protects a safety
 /// property. Each demo is a rule, the settings without that rule, the number of nodes, and the events in the notation
 /// of [`crate::play`].
-fn demo_file(protocol_name: &str, demos: Vec<(&str, ProtocolSettings, u8, &str)>) -> (String, String) {
+fn demo_file(protocol_name: &str, demos: Vec<(Rule, ProtocolSettings, u8, &str)>) -> (String, String) {
     let (_, settings, ..) = &demos[0];
     assert_eq!(demos.len(), ProtocolSettings::rules(settings.family()).len(), "one for each rule");
-    let play_demo = |(rule, protocol, node_count, event_script): (&str, ProtocolSettings, u8, &str)| {
-        assert!(!language().rule_label(rule).is_empty(), "{rule} has no name");
+    let play_demo = |(rule, protocol, node_count, event_script): (Rule, ProtocolSettings, u8, &str)| {
         let link = Play::demo_link(node_count, protocol, event_script);
         let mut session =
             Session::from_run(Run::from_link(&link).expect("a good link").expect("a link")).expect("it opens");
@@ -38,8 +36,8 @@ fn demo_file(protocol_name: &str, demos: Vec<(&str, ProtocolSettings, u8, &str)>
         while session.actions().iter().any(|action| action.step >= session.position()) {
             assert!(session.step(), "the script goes on");
         }
-        assert_eq!(session.sim().violations().is_empty(), protected_property(rule).is_none(), "{rule}\n#{link}");
-        (rule.to_owned(), uncompressed_link(&link))
+        assert_eq!(session.sim().violations().is_empty(), protected_property(rule).is_none(), "{rule:?}\n#{link}");
+        (rule.name().to_owned(), uncompressed_link(&link))
     };
     let links: BTreeMap<String, String> = demos.into_iter().map(play_demo).collect();
     json_file(protocol_name, &links)
@@ -50,7 +48,7 @@ fn counterexample(variant: Variant) -> (String, String) {
     let (_, cluster, event_script) =
         raft::VARIANT_DEMOS.iter().find(|(demo_variant, ..)| *demo_variant == variant).expect("a script");
     let mut protocol = ProtocolSettings::Classic(raft::settings(cluster, None));
-    protocol.apply_change(variant.name());
+    protocol.apply_change(variant);
     (variant.name().to_owned(), uncompressed_link(&Play::demo_link(cluster.node_count, protocol, event_script)))
 }
 

@@ -11,8 +11,8 @@
 //! - `add4@1`, `rm4@1`, `set145@1` ask node 1 to change the voters, and `to2@1` to transfer leadership to node 2.
 
 use crate::play::default_settings;
-use raftwerk::raft::classic::{Backtracking, ClassicSettings, Reads, Rule, WhenRefused};
-use raftwerk::raft::{ProtocolSettings, ReplicaSet, Variant};
+use raftwerk::raft::classic::{Backtracking, ClassicSettings, Reads, WhenRefused};
+use raftwerk::raft::{ProtocolSettings, ReplicaSet, Rule, Variant};
 use raftwerk::sim::Property;
 
 /// The cluster on which a sequence is played.
@@ -134,9 +134,9 @@ pub const LIVENESS_DEMOS: [(Rule, Cluster, &str); 3] = [
 ];
 
 /// For each demo: its rule, the settings without that rule, the number of nodes, and the events.
-pub(super) fn demos() -> Vec<(&'static str, ProtocolSettings, u8, &'static str)> {
+pub(super) fn demos() -> Vec<(Rule, ProtocolSettings, u8, &'static str)> {
     let demo = |rule: Rule, cluster: &Cluster, events| {
-        (rule.name(), ProtocolSettings::Classic(settings(cluster, Some(rule))), cluster.node_count, events)
+        (rule, ProtocolSettings::Classic(settings(cluster, Some(rule))), cluster.node_count, events)
     };
     let safety_demos = SAFETY_DEMOS.iter().map(|(rule, cluster, events, _)| demo(*rule, cluster, *events));
     safety_demos.chain(LIVENESS_DEMOS.iter().map(|(rule, cluster, events)| demo(*rule, cluster, *events))).collect()

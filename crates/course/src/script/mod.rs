@@ -11,7 +11,7 @@ use crate::plain::uncompressed_link;
 use crate::steps::Step;
 use raftwerk::raft::classic::ClassicSettings;
 use raftwerk::raft::kraft::KRaftSettings;
-use raftwerk::raft::{ProtocolSettings, ReplicaId};
+use raftwerk::raft::{ProtocolSettings, ReplicaId, Rule};
 use raftwerk::scenario::{Run, Start};
 use raftwerk::session::Session;
 
@@ -109,7 +109,7 @@ impl Script {
     }
 
     /// Disables a rule of the protocol, such as `one_vote`.
-    pub fn without_rule(self, rule: &str) -> Self {
+    pub fn without_rule(self, rule: Rule) -> Self {
         self.rebuild(|run| {
             run.protocol.switch(rule, false);
         })

@@ -12,8 +12,8 @@ use crate::script::Script;
 use crate::steps::{Step, link_with_latency};
 use raftwerk::internal::lesson::challenge::{Challenge, Check};
 use raftwerk::internal::lesson::story::{Activity, Chapter, Clip, Flaw, Vocabulary};
-use raftwerk::raft::ProtocolSettings;
-use raftwerk::raft::classic::{ClassicSettings, Quorum, Rule, Variant};
+use raftwerk::raft::classic::{ClassicSettings, Quorum, Variant};
+use raftwerk::raft::{ProtocolSettings, Rule};
 use raftwerk::scenario::Run;
 use raftwerk::session::Session;
 

@@ -23,8 +23,9 @@ use raftwerk::internal::lesson::challenge::{Check, Tool};
 use raftwerk::internal::lesson::story::Bidder::{Alice, Bob};
 use raftwerk::internal::lesson::story::Flaw::{NoWinner, TwoLeaders};
 use raftwerk::internal::lesson::story::{Chapter, Vocabulary};
+use raftwerk::raft::Rule;
 use raftwerk::raft::checks::RuleName;
-use raftwerk::raft::classic::{Rule, Variant};
+use raftwerk::raft::classic::Variant;
 use raftwerk::session::Condition;
 
 /// Nodes 1 and 2 time out so close together that neither has received the other's vote request.

@@ -27,8 +27,9 @@ use raftwerk::internal::lesson::challenge::{Check, Tool};
 use raftwerk::internal::lesson::story::Bidder::{Alice, Bob};
 use raftwerk::internal::lesson::story::Flaw::{Disagreement, Erased, Stuck};
 use raftwerk::internal::lesson::story::{Chapter, Vocabulary};
+use raftwerk::raft::Rule;
 use raftwerk::raft::checks::RuleName;
-use raftwerk::raft::classic::{Rule, Variant};
+use raftwerk::raft::classic::Variant;
 use raftwerk::session::Condition;
 
 const TOOLS: &[Tool] = &[Tool::Crash, Tool::Restart, Tool::Timeout];

@@ -22,8 +22,8 @@ use raftwerk::internal::decision::Outcome::{RejectRequest, RejectVote};
 use raftwerk::internal::lesson::challenge::{Check, Tool};
 use raftwerk::internal::lesson::story::Bidder::{Alice, Bob};
 use raftwerk::internal::lesson::story::{Activity, Chapter, Flaw, Vocabulary};
+use raftwerk::raft::Rule;
 use raftwerk::raft::checks::RuleName;
-use raftwerk::raft::classic::Rule;
 
 pub fn raft() -> Vec<Chapter> {
     let manually_elected_raft =

@@ -19,8 +19,8 @@ use crate::steps::Step::{self, Crash, DropMessage, ForceTimeout, Heal, Partition
 use raftwerk::internal::decision::Outcome::RejectVote;
 use raftwerk::internal::lesson::story::Bidder::{Alice, Bob};
 use raftwerk::internal::lesson::story::{Chapter, Vocabulary};
+use raftwerk::raft::Rule;
 use raftwerk::raft::checks::RuleName;
-use raftwerk::raft::classic::Rule;
 
 /// Heartbeats are rare, so that they never share the picture with a bid.
 const HEARTBEAT_MS: u32 = 1_000;

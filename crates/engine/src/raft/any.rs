@@ -32,11 +32,6 @@ pub enum Family {
 }
 
 impl Family {
-    /// The paper's Raft. `tests/architecture.rs` forbids the names `Classic` and `KRaft` in shared code, which uses
-    /// this alias and [`KAFKA`](Self::KAFKA) instead.
-    pub const PAPER: Self = Self::Classic;
-    /// The protocol of Kafka's controllers.
-    pub const KAFKA: Self = Self::KRaft;
     pub const ALL: [Self; 2] = [Self::Classic, Self::KRaft];
 
     /// The protocol's rules, grouped by topic. Replicas refer to them when they record their checks for display.
@@ -161,44 +156,6 @@ impl ProtocolSettings {
     #[must_use]
     pub const fn answers_clients(&self) -> bool {
         matches!(self, Self::Classic(_))
-    }
-
-    /// The names of the rules that a user can disable to see what breaks, as they are written in scenario files.
-    #[must_use]
-    pub fn rules(family: Family) -> Vec<&'static str> {
-        match family {
-            Family::KRaft => kraft::Rules::NEEDED.to_vec(),
-            Family::Classic => classic::Rule::ALL.map(classic::Rule::name).to_vec(),
-        }
-    }
-
-    /// The names of the [rules](Self::rules) that are disabled.
-    #[must_use]
-    pub fn switched_off(&self) -> Vec<&'static str> {
-        match self {
-            Self::KRaft(settings) => {
-                // `needed` returns a mutable reference to a rule's flag, so it is called on a copy.
-                let mut rules = settings.rules;
-                kraft::Rules::NEEDED.into_iter().filter(|name| rules.needed(name) == Some(&mut false)).collect()
-            }
-            Self::Classic(settings) => settings.options.iter().map(classic::Rule::name).collect(),
-        }
-    }
-
-    /// Enables or disables one of the [rules](Self::rules). Ignores an unknown name.
-    pub fn switch(&mut self, rule: &str, is_on: bool) {
-        match self {
-            Self::KRaft(settings) => {
-                if let Some(flag) = settings.rules.needed(rule) {
-                    *flag = is_on;
-                }
-            }
-            Self::Classic(settings) => {
-                if let Some(known) = classic::Rule::ALL.into_iter().find(|known| known.name() == rule) {
-                    settings.options.set(known, !is_on);
-                }
-            }
-        }
     }
 
     /// Whether PreVote is enabled: a node asks whether it could win before it increments its term.

@@ -4,16 +4,54 @@
 //! be replaced by a [`Variant`], such as a common implementation mistake. Elections and commits can use separate
 //! [`Quorum`] sizes instead of majorities. KRaft supports only disabled rules.
 //!
-//! The method names call a deviation a *change*. For membership changes, see `classic/change.rs` and `kraft/change.rs`.
+//! A deviation is called a [`RuleChange`]. For membership changes, see `classic/change.rs` and `kraft/change.rs`.
 
 use super::any::{AnyReplica, Family, ProtocolSettings};
 use super::checks::ProtocolRule;
-use super::classic::{ClassicSettings, Impact, Quorum, Rule, RuleOptions, Variant};
+use super::classic::{ClassicSettings, Impact, Quorum, RuleOptions, Variant};
 use super::either::Either;
+use super::rule::Rule;
 use super::voters::Voters;
 
-/// The name under which [`ProtocolSettings::changes`] lists separate quorum sizes.
-pub const QUORUM: &str = "quorum";
+/// One way in which a run deviates from its protocol.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum RuleChange {
+    Disabled(Rule),
+    Variant(Variant),
+    /// Elections and commits have separate [`Quorum`] sizes.
+    Quorum,
+}
+
+impl RuleChange {
+    /// Its name in scenario files, in URLs and on the command line.
+    #[must_use]
+    pub const fn name(self) -> &'static str {
+        match self {
+            Self::Disabled(rule) => rule.name(),
+            Self::Variant(variant) => variant.name(),
+            Self::Quorum => "quorum",
+        }
+    }
+
+    /// The change with this [name](Self::name), in either protocol.
+    #[must_use]
+    pub fn named(name: &str) -> Option<Self> {
+        let changes = Family::ALL.into_iter().flat_map(ProtocolSettings::possible_changes);
+        changes.chain([Self::Quorum]).find(|change| change.name() == name)
+    }
+}
+
+impl From<Rule> for RuleChange {
+    fn from(rule: Rule) -> Self {
+        Self::Disabled(rule)
+    }
+}
+
+impl From<Variant> for RuleChange {
+    fn from(variant: Variant) -> Self {
+        Self::Variant(variant)
+    }
+}
 
 impl ProtocolSettings {
     const fn options(&self) -> Option<RuleOptions> {
@@ -23,11 +61,35 @@ impl ProtocolSettings {
         }
     }
 
-    /// The names that [`apply_change`](Self::apply_change) accepts for a protocol.
+    /// The rules that a user can disable in a protocol.
     #[must_use]
-    pub fn possible_changes(family: Family) -> Vec<&'static str> {
-        let variants = Variant::ALL.iter().filter(|_| family == Family::PAPER).map(|variant| variant.name());
-        variants.chain(Self::rules(family)).collect()
+    pub const fn rules(family: Family) -> &'static [Rule] {
+        match family {
+            Family::KRaft => &Rule::OF_KRAFT,
+            Family::Classic => &Rule::OF_RAFT,
+        }
+    }
+
+    /// The changes that [`apply_change`](Self::apply_change) accepts for a protocol.
+    #[must_use]
+    pub fn possible_changes(family: Family) -> Vec<RuleChange> {
+        let variants = Variant::ALL.iter().copied().filter(|_| family == Family::Classic).map(RuleChange::Variant);
+        variants.chain(Self::rules(family).iter().copied().map(RuleChange::Disabled)).collect()
+    }
+
+    /// Whether these settings have a change. Given a [`Rule`], that is whether the rule is disabled.
+    #[must_use]
+    pub fn has(&self, change: impl Into<RuleChange>) -> bool {
+        match (self, change.into()) {
+            (Self::Classic(settings), RuleChange::Disabled(rule)) => settings.options.contains(rule),
+            (Self::Classic(settings), RuleChange::Variant(variant)) => settings.options.has_variant(variant),
+            (Self::Classic(settings), RuleChange::Quorum) => settings.options.quorum().is_some(),
+            (Self::KRaft(settings), RuleChange::Disabled(rule)) => {
+                let mut rules = settings.rules;
+                rules.switch(rule) == Some(&mut false)
+            }
+            (Self::KRaft(_), RuleChange::Variant(_) | RuleChange::Quorum) => false,
+        }
     }
 
     /// The variants in use.
@@ -35,21 +97,42 @@ impl ProtocolSettings {
         self.options().into_iter().flat_map(RuleOptions::variants)
     }
 
-    /// The names of all deviations that these settings select.
+    /// The [rules](Self::rules) that are disabled.
     #[must_use]
-    pub fn changes(&self) -> Vec<&'static str> {
-        let variants = self.variants().map(Variant::name).chain(self.quorum().map(|_| QUORUM));
-        variants.chain(self.switched_off()).collect()
+    pub fn switched_off(&self) -> Vec<Rule> {
+        Self::rules(self.family()).iter().copied().filter(|&rule| self.has(rule)).collect()
     }
 
-    /// Selects the variant, or disables the rule, that has this name. Returns false if the protocol has neither.
-    pub fn apply_change(&mut self, name: &str) -> bool {
-        if let (Self::Classic(settings), Some(variant)) = (&mut *self, Variant::named(name)) {
-            settings.options.set_variant(variant, true);
-            return true;
+    /// All changes that these settings have.
+    #[must_use]
+    pub fn changes(&self) -> Vec<RuleChange> {
+        let variants = self.variants().map(RuleChange::Variant).chain(self.quorum().map(|_| RuleChange::Quorum));
+        variants.chain(self.switched_off().into_iter().map(RuleChange::Disabled)).collect()
+    }
+
+    /// Enables or disables a rule. Ignores one that the protocol does not have.
+    pub fn switch(&mut self, rule: Rule, is_on: bool) {
+        match self {
+            Self::KRaft(settings) => {
+                if let Some(flag) = settings.rules.switch(rule) {
+                    *flag = is_on;
+                }
+            }
+            Self::Classic(settings) if Rule::OF_RAFT.contains(&rule) => settings.options.set(rule, !is_on),
+            Self::Classic(_) => {}
         }
-        self.switch(name, false);
-        self.switched_off().contains(&name)
+    }
+
+    /// Selects a variant, or disables a rule. Returns false if the protocol does not have it. Quorum sizes are set
+    /// with [`set_quorum`](Self::set_quorum).
+    pub fn apply_change(&mut self, change: impl Into<RuleChange>) -> bool {
+        let change = change.into();
+        match (&mut *self, change) {
+            (_, RuleChange::Disabled(rule)) => self.switch(rule, false),
+            (Self::Classic(settings), RuleChange::Variant(variant)) => settings.options.set_variant(variant, true),
+            (Self::KRaft(_), RuleChange::Variant(_)) | (_, RuleChange::Quorum) => return false,
+        }
+        self.has(change)
     }
 
     /// Restores the standard protocol.
@@ -129,6 +212,6 @@ impl ProtocolSettings {
     /// Whether a variant changes how a voter decides that a candidate's log is up-to-date (§5.4.1).
     #[must_use]
     pub fn changes_log_comparison(&self) -> bool {
-        self.variants().any(|variant| variant.standard_rule().switch == Some("compare_logs"))
+        self.variants().any(|variant| variant.standard_rule().switch == Some(Rule::CompareLogs))
     }
 }

@@ -9,6 +9,7 @@
 
 use super::ids::{ReplicaId, ReplicaSet};
 use super::projection::{RoleKind, Value};
+use super::rule::Rule;
 pub use super::rule_name::RuleName;
 use super::voters::Voters;
 use std::cell::{Cell, RefCell};
@@ -24,8 +25,8 @@ pub struct ProtocolRule {
     /// Kafka proposal or issue ("KIP-595"). Empty for the rule of a [`Variant`](super::Variant), which deliberately
     /// deviates from the protocol.
     pub source: &'static str,
-    /// The name of the setting that disables the rule; `None` if a user cannot disable it.
-    pub switch: Option<&'static str>,
+    /// The rule by which a user disables it; `None` if it cannot be disabled.
+    pub switch: Option<Rule>,
 }
 
 /// The rules of a protocol, grouped by topic.

@@ -51,6 +51,7 @@ mod refusal;
 mod replica;
 mod request;
 mod rpc;
+mod rule;
 mod rule_name;
 mod sync_limit;
 mod task;
@@ -60,7 +61,7 @@ mod writes;
 
 pub use any::Timing;
 pub use any::{AnyDisk, AnyReplica, Family, ProtocolSettings};
-pub use changes::QUORUM;
+pub use changes::RuleChange;
 pub use classic::{Impact, Quorum, Variant};
 pub use client::{ClientSettings, Environment, ExecutorMode, NextWork, RaftClient};
 pub use clock::LocalClock;
@@ -87,6 +88,8 @@ pub use request::{
     AppendError, ChangeError, ClientResponse, Fault, MemberChange, RequestError, ShutdownOutcome, StateMachineRequest,
     UserRequest,
 };
+pub use rpc::{RequestPurpose, Rpc};
+pub use rule::Rule;
 pub use task::{Task, TaskError, TaskKind};
 pub use timers::{Timer, TimerKind, TimerState, TimerTable};
 pub use voters::Voters;

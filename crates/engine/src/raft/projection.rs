@@ -193,6 +193,12 @@ pub enum Traffic {
     Clients = 5,
 }
 
+impl Traffic {
+    /// All categories, in the order of their numbers.
+    pub const ALL: [Self; TRAFFIC_CATEGORIES] =
+        [Self::Votes, Self::QuorumControl, Self::Resignation, Self::Entries, Self::Heartbeats, Self::Clients];
+}
+
 /// The number of [`Traffic`] categories.
 pub const TRAFFIC_CATEGORIES: usize = 6;
 

@@ -2,7 +2,7 @@
 
 use crate::app::common::model::environment::PageEnvironment;
 use crate::app::common::view::message_filter::TrafficKinds;
-use crate::raft::TRAFFIC_CATEGORIES;
+use crate::raft::Traffic;
 
 const PREFERENCES_KEY: &str = "choices.1";
 
@@ -70,7 +70,8 @@ pub(crate) fn preview_release_preferences(environment: &dyn PageEnvironment) -> 
     // The hidden panels are a bit set. A user who showed the logs panel or the time panel gets the protocol view.
     let shows_protocol_view =
         field(2).is_some_and(|hidden_panels| hidden_panels & LOGS_AND_TIME_PANELS != LOGS_AND_TIME_PANELS);
-    let hidden = (0..TRAFFIC_CATEGORIES).filter(|kind| field(5).is_some_and(|bits| bits >> kind & 1 == 1));
+    let hidden =
+        Traffic::ALL.into_iter().filter(|&traffic| field(5).is_some_and(|bits| bits >> traffic as u8 & 1 == 1));
     let preferences = Preferences {
         is_dark: override_at(0),
         reduces_motion: override_at(1),

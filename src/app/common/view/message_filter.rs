@@ -2,28 +2,22 @@
 
 use crate::raft::{AnyKind, MessageSummary, ReplicaId, Traffic};
 
-/// A bit set of traffic categories, such as votes or heartbeats. Each is identified by its index.
+/// A bit set of traffic categories, such as votes or heartbeats.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct TrafficKinds(u8);
 
 impl TrafficKinds {
     /// Whether the set contains a category.
     #[must_use]
-    pub const fn has(self, kind: usize) -> bool {
-        self.0 >> kind & 1 == 1
+    pub const fn has(self, traffic: Traffic) -> bool {
+        self.0 >> traffic as u8 & 1 == 1
     }
 
     /// The set with a category added, or removed if it was present.
     #[must_use]
-    pub const fn toggled(self, kind: usize) -> Self {
-        Self(self.0 ^ 1 << kind)
+    pub const fn toggled(self, traffic: Traffic) -> Self {
+        Self(self.0 ^ 1 << traffic as u8)
     }
-}
-
-/// The index of a message's traffic category.
-#[must_use]
-pub fn kind(summary: &MessageSummary<AnyKind>) -> usize {
-    summary.traffic() as usize
 }
 
 /// Whether a message is routine traffic of a healthy cluster, such as a heartbeat.

@@ -82,7 +82,7 @@ fn added_options(run: &Run) -> Vec<String> {
     let mut names = Vec::new();
     let (label_ids, snapshot_interval) = match &run.protocol {
         ProtocolSettings::Classic(raft) => {
-            let options = RunOption::all_of(Family::PAPER).iter().filter(|option| option.is_on(&run.protocol));
+            let options = RunOption::all_of(Family::Classic).iter().filter(|option| option.is_on(&run.protocol));
             names.extend(options.map(|option| option.name()));
             let label_ids = vec![
                 (raft.reads == Reads::Log, "option-log-reads"),
@@ -164,7 +164,7 @@ const KRAFT_SEED: u64 = 36;
 /// The cluster of a sandbox whose settings the user has not changed.
 pub fn usual_sandbox(family: Family) -> Run {
     let raft = Run::newcomer();
-    if family == Family::PAPER { raft } else { with_protocol(&raft, family).at_start(KRAFT_SEED) }
+    if family == Family::Classic { raft } else { with_protocol(&raft, family).at_start(KRAFT_SEED) }
 }
 
 /// The run that begins when a sandbox switches to the other protocol. One protocol's usual cluster becomes the other's,

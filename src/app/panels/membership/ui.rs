@@ -63,7 +63,7 @@ fn JointChange(JointChangeProps { named_nodes, voters, on_change, children }: &J
 }
 
 fn controls(&PanelContext { run, session, on_effect, .. }: &PanelContext<'_>, membership: &Membership) -> Html {
-    let is_raft = session.base().protocol.family() == Family::PAPER;
+    let is_raft = session.base().protocol.family() == Family::Classic;
     let named_nodes: Vec<_> = session.sim().ids().map(|id| (id, wording::node(session, id))).collect();
     // The panel closes, so that the narration reports whether the leader accepts the change.
     let request_change = Callback::from({

@@ -23,7 +23,7 @@ use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::protocol_view::ProtocolMsg;
 use crate::app::stage::run::model::view_state::ViewMsg;
 use crate::label;
-use crate::raft::ReplicaId;
+use crate::raft::{ReplicaId, Traffic};
 use crate::report::wording;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -264,14 +264,14 @@ pub fn diagram_controls(
     let on_seek =
         on_effect.reform(|event| Effect::Playback(PlaybackMsg::GoToStep(input_value(&event).parse().unwrap_or(0))));
     // Shows or hides one kind of message. A kind that the protocol lacks has an empty name.
-    let filter_button = |(kind_index, name): (usize, &str)| {
+    let filter_button = |(traffic, name): (Traffic, &str)| {
         (!name.is_empty()).then(|| {
             html! {
                 <Button
                     kind={ButtonKind::Row}
                     size={ButtonSize::Small}
-                    pressed={!run.view_state.hidden_traffic.has(kind_index)}
-                    onclick={click_handler(Effect::View(ViewMsg::ToggleTraffic(kind_index)), on_effect)}
+                    pressed={!run.view_state.hidden_traffic.has(traffic)}
+                    onclick={click_handler(Effect::View(ViewMsg::ToggleTraffic(traffic)), on_effect)}
                 >
                     { name.to_owned() }
                 </Button>
@@ -313,7 +313,7 @@ pub fn diagram_controls(
                 <details>
                     <summary>{ label!("sequence-filter") }</summary>
                     <p class="traffic-filter">
-                        { for wording::words(session).traffic.into_iter().enumerate().filter_map(filter_button) }
+                        { for Traffic::ALL.into_iter().zip(wording::words(session).traffic).filter_map(filter_button) }
                     </p>
                 </details>
             }

@@ -13,7 +13,7 @@ use crate::app::common::model::route::Screen;
 use crate::app::panels::walkthrough::model::editor::AuthorMsg;
 use crate::app::places::check_logs::model::state::ImportedLogs;
 use crate::app::places::lessons::model::search::Target;
-use crate::app::places::what_if::model::rule_change::RuleChange;
+use crate::app::places::what_if::model::proposal::Proposal;
 use crate::app::places::what_if::model::state::WhatIfMsg;
 use crate::app::stage::playback::model::player::PlaybackState;
 use crate::app::stage::run::model::ending::Ending;
@@ -152,9 +152,9 @@ impl Page {
                 );
             }
             Target::WhatIf(tab) => jobs::update_what_if(self, WhatIfMsg::Show(tab), environment),
-            Target::Variant(name) => {
-                let rule_change = RuleChange { name, ..RuleChange::default() };
-                jobs::update_what_if(self, WhatIfMsg::Choose(rule_change), environment);
+            Target::RuleChange(change) => {
+                let proposal = Proposal { change, ..Proposal::default() };
+                jobs::update_what_if(self, WhatIfMsg::Choose(proposal), environment);
             }
         }
     }

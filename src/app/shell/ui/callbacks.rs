@@ -6,7 +6,7 @@ use crate::app::common::ui::sentence::SentenceMsg;
 use crate::app::panels::protocol_view::ui::panels::PanelCallbacks;
 use crate::app::panels::why::model::WhyMsg;
 use crate::app::places::what_if::model::find_violation::FindViolationMsg;
-use crate::app::places::what_if::model::rule_change::RuleChange;
+use crate::app::places::what_if::model::proposal::Proposal;
 use crate::app::places::what_if::model::state::WhatIfMsg;
 use crate::app::shell::model::app::AppMsg;
 use crate::app::shell::model::message::PageMsg;
@@ -43,7 +43,7 @@ impl Callbacks {
         let page = app.reform(AppMsg::Page);
         let effect = page.reform(PageMsg::Effect);
         let choose_variant =
-            |variant: Variant| WhatIfMsg::Choose(RuleChange { name: variant.name(), ..RuleChange::default() });
+            |variant: Variant| WhatIfMsg::Choose(Proposal { change: variant.into(), ..Proposal::default() });
         Self {
             playback: effect.reform(Effect::Playback),
             cluster_input: root.reform(RootMsg::Cluster),

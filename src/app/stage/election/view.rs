@@ -30,7 +30,7 @@ pub fn election_scene(session: &Session) -> Scene {
     let make_selectable = |flight: &Rc<Flight>| {
         Rc::new(Flight { name: Some((flight.from, flight.to, flight.number, false)), ..Flight::clone(flight) })
     };
-    let is_vote = |flight: &&Rc<Flight>| flight.kind == Traffic::Votes as usize;
+    let is_vote = |flight: &&Rc<Flight>| flight.traffic == Traffic::Votes;
     scene.flights = scene.flights.iter().filter(is_vote).map(make_selectable).collect();
     scene.client = None;
     scene

@@ -6,7 +6,7 @@ use crate::audit::facts::{Nodes, log};
 use crate::audit::report::{Exemption, Report};
 use raftwerk::internal::decision::Outcome;
 use raftwerk::raft::classic::MessageKind;
-use raftwerk::raft::{AnyKind, Family, Traffic, Verdict};
+use raftwerk::raft::{AnyKind, Family, Rpc, Traffic, Verdict};
 use raftwerk::session::Session;
 use raftwerk::sim::{Sim, TraceEventKind};
 
@@ -43,7 +43,7 @@ fn has_voted_for_another(session: &Session, event: &Event<'_>) -> bool {
     let (node, term) = (event.callout.node, event.is().epoch);
     let first_vote = session.sent().find_map(|line| match line.kind {
         TraceEventKind::Sent { to, summary, .. }
-            if line.replica == node && summary.kind.rpc() == Some("RequestVote") =>
+            if line.replica == node && summary.kind.rpc() == Some(Rpc::RequestVote) =>
         {
             ((summary.verdict, summary.epoch) == (Verdict::Granted, term)).then_some(to)
         }
@@ -120,7 +120,7 @@ pub fn audit(session: &Session, event: &Event<'_>, report: &mut Report) {
     // judge by.
     let has_same_voters = event.after.votes(callout.node).is_some()
         && event.voter_sets() == Event { configured: event.after, ..*event }.voter_sets();
-    if report.skips(UNJUDGED, protocol.family() != Family::PAPER || event.is_delayed || !has_same_voters) {
+    if report.skips(UNJUDGED, protocol.family() != Family::Classic || event.is_delayed || !has_same_voters) {
         return;
     }
     let claim = callout.standard_outcome.as_deref().unwrap_or_default();

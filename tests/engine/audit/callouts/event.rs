@@ -1,5 +1,6 @@
 //! The raw facts about the event of a callout.
 
+use crate::audit::facts::has_change;
 use crate::audit::facts::{Nodes, log, needed, nodes, voter_sets};
 use crate::audit::replicas::Replicas;
 use raftwerk::internal::page::Callout;
@@ -73,7 +74,7 @@ impl Event<'_> {
     }
 
     pub fn changes(&self, names: &[&str]) -> bool {
-        self.after.settings().protocol.changes().iter().any(|name| names.contains(name))
+        names.iter().any(|name| has_change(self.after, name))
     }
 
     /// Whether the result is a yes. `None` if it says that a changed rule overrides the reason.
@@ -92,7 +93,7 @@ impl Event<'_> {
 
     /// The offset of the entry with a displayed number.
     pub fn offset(&self, index: u64) -> u64 {
-        index - u64::from(self.after.settings().protocol.family() == Family::PAPER)
+        index - u64::from(self.after.settings().protocol.family() == Family::Classic)
     }
 
     pub fn term_at(&self, sim: &Sim, index: u64) -> Option<u64> {

@@ -15,7 +15,7 @@ use crate::seeds::{sample, seeds};
 use event::{Claim, Event, Received};
 use raftwerk::internal::decision::Replay;
 use raftwerk::internal::page::Callout;
-use raftwerk::raft::{Replica, RoleKind, Traffic, Verdict};
+use raftwerk::raft::{Replica, RoleKind, Rpc, Traffic, Verdict};
 use raftwerk::scenario::Run;
 use raftwerk::session::Session;
 use raftwerk::sim::{Command, DiskNote, HandledInput, InputSource, Sim, TraceEventKind, disk_notes_of};
@@ -100,7 +100,7 @@ fn audit_callout(session: &Session, event: &Event<'_>, report: &mut Report) {
 /// A decision that shows in the state or in a response, and therefore needs a callout. Snapshots and edits get none.
 fn visible_decision(before: &Sim, after: &Sim) -> Option<&'static str> {
     let is_imposed = after.last_step().iter().any(|event| match event.kind {
-        TraceEventKind::Delivered { summary, .. } => summary.kind.rpc() == Some("InstallSnapshot"),
+        TraceEventKind::Delivered { summary, .. } => summary.kind.rpc() == Some(Rpc::InstallSnapshot),
         kind => matches!(kind, TraceEventKind::Command(Command::Edit { .. })),
     });
     let responds = after.last_step().iter().any(|event| {
@@ -175,8 +175,8 @@ fn audit_run(mut run: Run, report: &mut Report) {
             Some(Received { from, to: event.replica, summary, fields: arguments(&flight.message, from) })
         }));
         let requests = received[earlier..].iter().filter(|message| message.summary.verdict == Verdict::Request);
-        let of_leaders =
-            requests.filter(|request| matches!(request.summary.kind.rpc(), Some("AppendEntries" | "InstallSnapshot")));
+        let of_leaders = requests
+            .filter(|request| matches!(request.summary.kind.rpc(), Some(Rpc::AppendEntries | Rpc::InstallSnapshot)));
         has_heard_leader.extend(of_leaders.map(|request| request.to));
         has_heard_leader.retain(|&id| after.replica(id).is_some());
         let releases =

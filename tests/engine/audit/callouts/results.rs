@@ -2,12 +2,12 @@
 
 use super::event::{Claim, Event, number};
 use crate::audit::facts::{Nodes, needed};
-use raftwerk::raft::{Replica, RoleKind, Verdict};
+use raftwerk::raft::{Replica, RoleKind, Rpc, Verdict};
 use raftwerk::sim::{Sim, TraceEvent, TraceEventKind, notes_of};
 
 fn is_asked(event: &Event<'_>, is_pre_vote: bool) -> bool {
     event.got(|request| {
-        request.summary.verdict == Verdict::Request && (request.summary.kind.rpc() == Some("PreVote")) == is_pre_vote
+        request.summary.verdict == Verdict::Request && (request.summary.kind.rpc() == Some(Rpc::PreVote)) == is_pre_vote
     })
 }
 
@@ -46,7 +46,7 @@ fn has_lost(event: &Event<'_>) -> bool {
 fn sends_snapshot(event: &Event<'_>) -> bool {
     event.after.last_step().iter().any(|line| {
         matches!(line.kind, TraceEventKind::Sent { to, summary, .. }
-            if Some(to) == event.callout.peer && summary.kind.rpc() == Some("InstallSnapshot"))
+            if Some(to) == event.callout.peer && summary.kind.rpc() == Some(Rpc::InstallSnapshot))
     })
 }
 

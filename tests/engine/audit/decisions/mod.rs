@@ -7,6 +7,7 @@ mod kraft;
 use super::facts::{Nodes, Template, id, log, named_nodes, nodes, numbers, status, suffices, term, those, voter_sets};
 use super::replicas::Replicas;
 use super::report::{Exemption, Report};
+use crate::audit::facts::has_change;
 use kraft::KRAFT;
 use raftwerk::internal::explain::{Explanation, Trigger};
 use raftwerk::raft::{Family, Payload, PeerView, Replica, RoleKind, Status, Timer, TimerKind, Verdict};
@@ -48,7 +49,7 @@ impl Claim<'_> {
     }
 
     fn has(&self, change: &str) -> bool {
-        self.after.settings().protocol.changes().contains(&change)
+        has_change(self.after, change)
     }
 
     fn in_term(&self, part: usize) -> bool {
@@ -544,7 +545,7 @@ pub fn audit(session: &Session, input: &HandledInput, replicas: &Replicas, repor
     });
     let HandledInput { ref before, ref after, source, .. } = *input;
     let (trace, is_withheld) = (after.last_step(), super::disks::withholds(session));
-    let is_raft = after.settings().protocol.family() == Family::PAPER;
+    let is_raft = after.settings().protocol.family() == Family::Classic;
     let templates = if is_raft { &TEMPLATES[KRAFT.len()..] } else { &TEMPLATES[..KRAFT.len() + VOTES.len()] };
     for event in trace {
         let node = event.replica.0 + 1;

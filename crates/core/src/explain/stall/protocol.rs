@@ -70,7 +70,7 @@ fn leader_cause(sim: &Sim) -> Option<Cause> {
         Some(Cause::OlderEntries)
     } else {
         running_nodes_where(sim, has_lost_entries)
-            .filter(|_| sim.settings().protocol.family() == Family::PAPER)
+            .filter(|_| sim.settings().protocol.family() == Family::Classic)
             .map(|nodes| Cause::Unrepaired { nodes, leader })
     }
 }

@@ -98,7 +98,7 @@ fn round_trip_ms(sim: &Sim) -> u64 {
 fn rate_latency(sim: &Sim, symptom: Symptom) -> RatedCause {
     let (round_trip, timeout_ms) = (round_trip_ms(sim), sim.settings().protocol.timing().shortest_timeout_ms);
     // A KRaft follower abandons a Fetch that times out. A Raft leader accepts a response however late it is.
-    let accepts_late_responses = symptom == Symptom::NoCommits && sim.settings().protocol.family() == Family::PAPER;
+    let accepts_late_responses = symptom == Symptom::NoCommits && sim.settings().protocol.family() == Family::Classic;
     let cause = if accepts_late_responses {
         Cause::SlowAcknowledgements { round_trip_ms: round_trip }
     } else {

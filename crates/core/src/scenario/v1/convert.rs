@@ -11,11 +11,11 @@
 
 use super::wire::{self, Big};
 use crate::raft::classic::{
-    self, Backtracking, ClassicSettings, Quorum, Reads, Revision, Rule, RuleOptions, Variant, WhenRefused,
+    self, Backtracking, ClassicSettings, Quorum, Reads, Revision, RuleOptions, Variant, WhenRefused,
 };
 use crate::raft::kraft::{Behaviour, Bootstrap, KRaftSettings, Rules, VoterSource};
 use crate::raft::{
-    ClientSettings, ExecutorMode, Family, MemberChange, ProtocolSettings, REPLICAS_MAX, ReplicaId, ReplicaSet,
+    ClientSettings, ExecutorMode, Family, MemberChange, ProtocolSettings, REPLICAS_MAX, ReplicaId, ReplicaSet, Rule,
     StateEdit, StateMachineRequest, Timer, TimerKind,
 };
 use crate::scenario::run::{Chapter, Run, Start};

@@ -96,7 +96,7 @@ pub fn find(table: &Table, report_progress: &mut dyn FnMut(u32)) -> Answer {
     };
     let settings = table.settings();
     let has_spare = state.nodes.iter().any(|node| node.role == Role::Spare);
-    if settings.protocol.family() != Family::PAPER || has_spare || !table.has_fixed_voters() {
+    if settings.protocol.family() != Family::Classic || has_spare || !table.has_fixed_voters() {
         return Answer::Unsupported;
     }
     if let Some(finding) = refutation(&state) {

@@ -10,7 +10,7 @@
 mod challenge;
 
 use crate::prelude::*;
-use raftwerk::raft::{ShutdownOutcome, TaskKind, Timer, TimerKind};
+use raftwerk::raft::{Rpc, ShutdownOutcome, TaskKind, Timer, TimerKind};
 
 pub const PLAN: LessonPlan = LessonPlan::new(Topic::KRaft, play, challenge::spec).minutes(4);
 
@@ -18,8 +18,11 @@ pub const PLAN: LessonPlan = LessonPlan::new(Topic::KRaft, play, challenge::spec
 fn shut_down(script: &mut Script) -> Result<u64, String> {
     claim(script.leaders() == [1], "node 1 is the leader")?;
     script.shut_down(1);
-    let has_announced_resignation =
-        script.session.sim().flights().any(|(_, flight)| flight.message.summary().kind.rpc() == Some("EndQuorumEpoch"));
+    let has_announced_resignation = script
+        .session
+        .sim()
+        .flights()
+        .any(|(_, flight)| flight.message.summary().kind.rpc() == Some(Rpc::EndQuorumEpoch));
     claim(
         script.role(1) == Some(RoleKind::Resigned) && has_announced_resignation,
         "node 1 resigns and sends EndQuorumEpoch",

@@ -4,6 +4,7 @@
 //! reaches it, by electing the node with the longest log and writing to it.
 
 use crate::challenges::prelude::*;
+use raftwerk::raft::Rule;
 
 pub fn spec() -> ChallengeSpec {
     ChallengeSpec {
@@ -14,6 +15,6 @@ pub fn spec() -> ChallengeSpec {
         solution: &[ForceTimeout(3), Write(3, 3)],
         on_screen: "log",
         // Each log lists the terms of its entries, and all nodes are in term 1.
-        ..defaults_for(without_rule(raft_with_logs(&[&[1], &[1], &[1, 1]], 1), "check_prev"))
+        ..defaults_for(without_rule(raft_with_logs(&[&[1], &[1], &[1, 1]], 1), Rule::CheckPrev))
     }
 }

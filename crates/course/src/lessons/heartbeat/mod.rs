@@ -8,6 +8,7 @@
 mod challenge;
 
 use crate::prelude::*;
+use raftwerk::raft::Rule;
 
 pub const PLAN: LessonPlan = LessonPlan::new(Topic::Rules, play, challenge::spec).minutes(4);
 
@@ -37,7 +38,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
             script.beat_now().marking_nodes_at_index(&[1, 2, 3], 2).showing(every(Message::Entries).from(1)),
         ]);
 
-    let mut unchecked_script = initial_script(seed).without_rule("check_prev");
+    let mut unchecked_script = initial_script(seed).without_rule(Rule::CheckPrev);
     unchecked_script.force_timeout(1);
     unchecked_script.await_all_messages();
     claim(unchecked_script.log(2) == [1], "the heartbeat does not reveal the gap")?;

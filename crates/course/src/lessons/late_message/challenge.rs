@@ -4,6 +4,7 @@
 //! entry, by holding one request until the next has been committed.
 
 use crate::challenges::prelude::*;
+use raftwerk::raft::Rule;
 
 pub fn spec() -> ChallengeSpec {
     ChallengeSpec {
@@ -22,7 +23,7 @@ pub fn spec() -> ChallengeSpec {
                 raft.heartbeat_ms = 30_000;
                 raft.options.set_pipelining(true);
             }),
-            "cut_at_conflict",
+            Rule::CutAtConflict,
         ))
     }
 }

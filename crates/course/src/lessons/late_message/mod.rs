@@ -8,6 +8,7 @@
 mod challenge;
 
 use crate::prelude::*;
+use raftwerk::raft::Rule;
 use raftwerk::sim::FlightName;
 
 pub const PLAN: LessonPlan = LessonPlan::new(Topic::Faults, play, challenge::spec).minutes(4);
@@ -88,7 +89,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
             .marking_nodes_at_index(&[2], 3)
             .showing(one(Message::Acknowledgement).from(2).to(1))]);
 
-    let mut truncating_script = pipelining_cluster(seed).without_rule("cut_at_conflict");
+    let mut truncating_script = pipelining_cluster(seed).without_rule(Rule::CutAtConflict);
     let (_, held_request) = overtake(&mut truncating_script)?;
     let [before_release, after_release, _] = deliver_late(&mut truncating_script, held_request)?;
     let truncation = truncating_script.decision_after(after_release.position, 2, Truncate, RuleName::Conflict)?;

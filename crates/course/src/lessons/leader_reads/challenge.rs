@@ -4,6 +4,7 @@
 //! a stale read, by committing a newer value on the other side.
 
 use crate::challenges::prelude::*;
+use raftwerk::raft::Rule;
 
 pub fn spec() -> ChallengeSpec {
     ChallengeSpec {
@@ -24,7 +25,7 @@ pub fn spec() -> ChallengeSpec {
         solution: &[ForceTimeout(2), Write(2, 2), ClientRead],
         // The page shows the state machines, the results of the client's requests, and the partition.
         on_screen: "machine receipts partition",
-        ..defaults_for(without_rule(raft_with_manual_elections(3, |raft| raft.rules.no_op = true), "round_for_reads"))
+        ..defaults_for(without_rule(raft_with_manual_elections(3, |raft| raft.rules.no_op = true), Rule::RoundForReads))
     }
 }
 

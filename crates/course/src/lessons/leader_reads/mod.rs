@@ -8,6 +8,7 @@
 mod challenge;
 
 use crate::prelude::*;
+use raftwerk::raft::Rule;
 
 pub const PLAN: LessonPlan = LessonPlan::new(Topic::Clients, play, challenge::spec).minutes(5);
 
@@ -37,7 +38,7 @@ fn read_at_old_leader(script: &mut Script) -> Result<[Beat; 4], String> {
 }
 
 fn play(seed: u64) -> Result<PlayedLesson, String> {
-    let mut stale_read_script = Script::new(3, seed, Timeouts::Forced).without_rule("round_for_reads");
+    let mut stale_read_script = Script::new(3, seed, Timeouts::Forced).without_rule(Rule::RoundForReads);
     let [initial_beat, first_read_beat, commit_beat, read_sent_beat] = read_at_old_leader(&mut stale_read_script)?;
     stale_read_script.run_until("the response", |script| script.is_answered(1))?;
     let response_beat = stale_read_script.beat_now();

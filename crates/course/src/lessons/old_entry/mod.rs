@@ -9,6 +9,7 @@ mod challenge;
 
 use crate::prelude::*;
 use raftwerk::internal::explain::Change;
+use raftwerk::raft::Rule;
 
 pub const PLAN: LessonPlan = LessonPlan::new(Topic::Paper, play, challenge::spec).minutes(6);
 
@@ -159,7 +160,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
             .answer_beats(&answer_beats),
     );
 
-    let mut unsafe_script = new_script().without_rule("count_own_term");
+    let mut unsafe_script = new_script().without_rule(Rule::CountOwnTerm);
     write_conflicting_entries(&mut unsafe_script)?;
     let [_, replication_beat] = replicate_old_entry(&mut unsafe_script)?;
     let commit_beat = unsafe_script.decision_after(replication_beat.position, 1, Commit, RuleName::OwnTerm)?;

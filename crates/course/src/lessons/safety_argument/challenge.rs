@@ -9,6 +9,7 @@
 use crate::challenges::prelude::*;
 use crate::script::Script;
 use raftwerk::internal::lesson::majorities::ENTRY_VALUE;
+use raftwerk::raft::Rule;
 
 /// The starting state of one attempt to elect a leader that lacks x = 7.
 pub struct Attack {
@@ -126,7 +127,7 @@ pub fn spec() -> ChallengeSpec {
     let tools = &[Tool::Crash, Tool::Restart, Tool::Timeout];
     let spec = SAME_TERM.spec(tools, goal, &[Crash(3), Restart(3), ForceTimeout(5)]);
     ChallengeSpec {
-        clusters: vec![without_rule(SAME_TERM.cluster(), "entries_on_disk")],
+        clusters: vec![without_rule(SAME_TERM.cluster(), Rule::EntriesOnDisk)],
         allows_violation: true,
         max_actions: 5,
         on_screen: "entry-2",

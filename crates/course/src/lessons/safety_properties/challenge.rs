@@ -4,6 +4,7 @@
 //! electing node 3 before it receives that entry.
 
 use crate::challenges::prelude::*;
+use raftwerk::raft::Rule;
 
 pub fn spec() -> ChallengeSpec {
     ChallengeSpec {
@@ -17,6 +18,6 @@ pub fn spec() -> ChallengeSpec {
         allows_violation: true,
         solution: &[Partition(&[&[2, 3], &[1]]), ForceTimeout(3)],
         on_screen: "log partition",
-        ..defaults_for(without_rule(raft_with_manual_elections(3, |_| ()), "compare_logs"))
+        ..defaults_for(without_rule(raft_with_manual_elections(3, |_| ()), Rule::CompareLogs))
     }
 }

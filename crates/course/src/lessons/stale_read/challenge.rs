@@ -4,6 +4,7 @@
 //! latest value, 2: no change, ReadIndex or faster heartbeats. Only ReadIndex works.
 
 use crate::challenges::prelude::*;
+use raftwerk::raft::Rule;
 
 /// A partition leaves the client alone with the deposed leader, node 1. Node 2 has committed x = 2.
 pub const DEPOSED_LEADER_SETUP: &[Step] = &[
@@ -25,7 +26,7 @@ pub fn cluster(confirms_leadership: bool, heartbeat_ms: u32) -> Run {
     let run = raft_with_manual_elections(3, |raft| {
         (raft.reads, raft.rules.no_op, raft.heartbeat_ms) = (Reads::Index, true, heartbeat_ms);
     });
-    if confirms_leadership { run } else { without_rule(run, "round_for_reads") }
+    if confirms_leadership { run } else { without_rule(run, Rule::RoundForReads) }
 }
 
 pub fn spec() -> ChallengeSpec {

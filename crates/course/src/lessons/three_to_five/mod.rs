@@ -9,6 +9,7 @@ mod challenge;
 
 use crate::nodes::ids;
 use crate::prelude::*;
+use raftwerk::raft::Rule;
 
 pub const PLAN: LessonPlan = LessonPlan::new(Topic::Paper, play, challenge::spec).minutes(6);
 
@@ -44,7 +45,7 @@ fn write_on_both_sides(script: &mut Script) -> Claim {
 
 fn play(seed: u64) -> Result<PlayedLesson, String> {
     // Without joint consensus, the new voters replace the old ones in a single step.
-    let mut two_voters_script = cluster(seed).without_rule("joint");
+    let mut two_voters_script = cluster(seed).without_rule(Rule::Joint);
     let [before_change, after_change] = change_voters(&mut two_voters_script, MemberChange::Replace, &[1, 2, 3, 4, 5])?;
     write_on_both_sides(&mut two_voters_script)?;
     let win_beat = two_voters_script.decision_after(after_change.position, 1, Win, RuleName::MajorityVotes)?;

@@ -4,6 +4,7 @@
 //! restarting a node that has voted.
 
 use crate::challenges::prelude::*;
+use raftwerk::raft::Rule;
 
 /// Adds two elections before the setup of each [case](crate::challenges::cases), so that every node has granted a vote.
 /// After that, a node does not persist its vote for itself either, so restarting the leader is a solution too.
@@ -20,6 +21,6 @@ pub fn spec() -> ChallengeSpec {
         solution: &[Partition(&[&[2, 3], &[1]]), Crash(2), Restart(2), ForceTimeout(3)],
         on_screen: "votedFor",
         vary_case: Some(hold_earlier_elections),
-        ..defaults_for(without_rule(raft_with_manual_elections(3, |_| ()), "vote_on_disk"))
+        ..defaults_for(without_rule(raft_with_manual_elections(3, |_| ()), Rule::VoteOnDisk))
     }
 }

@@ -9,13 +9,14 @@ mod challenge;
 
 use crate::prelude::*;
 use raftwerk::raft::RoleKind::{Candidate, Follower, Leader};
+use raftwerk::raft::Rule;
 use raftwerk::raft::classic::{AppendEntries, ClassicMessage};
 
 pub const PLAN: LessonPlan = LessonPlan::new(Topic::Paper, play, challenge::spec).minutes(5);
 
 /// The second run, and its chapter. Node 3 votes twice in one term, and then confirms both leaders' entries.
 fn play_two_leaders(seed: u64) -> Result<(Script, Chapter), String> {
-    let mut script = Script::new(3, seed, Timeouts::Forced).without_rule("one_vote");
+    let mut script = Script::new(3, seed, Timeouts::Forced).without_rule(Rule::OneVote);
     script.set_blocked(1, 2, true);
     script.set_blocked(2, 1, true);
     script.force_timeout(1);

@@ -10,7 +10,6 @@ use super::members::Configuration;
 use super::message::ClassicMessage;
 use super::note::{Cause, Note};
 use super::replica::{ClassicReplica, Cx};
-use super::rule::Rule;
 use super::rulebook;
 use super::settings::Backtracking;
 use super::variant::Variant;
@@ -18,6 +17,7 @@ use crate::raft::checks::{applied, check};
 use crate::raft::ids::ReplicaId;
 use crate::raft::log::Entry;
 use crate::raft::request::Fault;
+use crate::raft::rule::Rule;
 
 /// A suffix of the entries in a request.
 #[derive(Clone, Copy)]

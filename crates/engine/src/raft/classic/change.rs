@@ -14,7 +14,6 @@ use super::members::Configuration;
 use super::note::{Cause, ChangeEnd, Note};
 use super::progress::Progress;
 use super::replica::{CATCH_UP, ClassicReplica, Cx, HEARTBEAT};
-use super::rule::Rule;
 use super::rulebook;
 use super::state::Role;
 use super::variant::FIXED_MEMBERSHIP;
@@ -22,6 +21,7 @@ use crate::executor::MICROS_PER_MILLI;
 use crate::raft::checks::{applied, check};
 use crate::raft::ids::{ById, ReplicaId, ReplicaSet};
 use crate::raft::request::{ChangeError, MemberChange, RequestError};
+use crate::raft::rule::Rule;
 use crate::raft::voters::Voters;
 
 /// The configuration that results from applying a change to `current`.

@@ -9,13 +9,13 @@ use super::members::Members;
 use super::message::ClassicMessage;
 use super::note::Note;
 use super::replica::{ClassicReplica, Cx};
-use super::rule::Rule;
 use super::rulebook;
 use super::snapshot::{IncomingSnapshot, Snapshot, SnapshotTransfer};
 use crate::raft::checks::{applied, check};
 use crate::raft::ids::ReplicaId;
 use crate::raft::log::{EpochEnd, Log};
 use crate::raft::request::RequestError;
+use crate::raft::rule::Rule;
 use std::sync::Arc;
 
 impl ClassicReplica {

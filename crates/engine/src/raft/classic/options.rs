@@ -4,9 +4,9 @@
 //! *separate quorum sizes* ([`Quorum`]): one for elections and one for commits. The options also select pipelining, and
 //! the [`Revision`] of this implementation.
 
-use super::rule::Rule;
 use super::variant::{QUORUM_RULES, Quorum, Variant};
 use crate::raft::checks::ProtocolRule;
+use crate::raft::rule::Rule;
 use crate::raft::voters::Voters;
 
 /// A revision of the simulated rules. Scenario files and shared links store it as the number `behaviour`.
@@ -84,7 +84,7 @@ impl RuleOptions {
 
     /// The disabled rules.
     pub fn iter(self) -> impl Iterator<Item = Rule> {
-        Rule::ALL.into_iter().filter(move |rule| self.contains(*rule))
+        Rule::OF_RAFT.into_iter().filter(move |rule| self.contains(*rule))
     }
 
     /// Whether a leader advances nextIndex when it sends entries (dissertation §10.2.2). Otherwise it does so on the
@@ -183,7 +183,7 @@ mod tests {
 
     #[test]
     fn each_rule_has_the_number_of_its_position() {
-        for (position, rule) in Rule::ALL.into_iter().enumerate() {
+        for (position, rule) in Rule::OF_RAFT.into_iter().enumerate() {
             assert_eq!(rule as usize, position);
             assert_eq!(RuleOptions::CURRENT.without([rule]).iter().collect::<Vec<_>>(), [rule]);
         }

@@ -6,11 +6,11 @@ use super::arguments::{Phase, RequestVote, RequestVoteResponse};
 use super::message::ClassicMessage;
 use super::note::{Cause, Note, Refusal};
 use super::replica::{ClassicReplica, Cx};
-use super::rule::Rule;
 use super::rulebook;
 use super::state::{Role, Tally};
 use crate::raft::checks::{applied, check};
 use crate::raft::ids::ReplicaId;
+use crate::raft::rule::Rule;
 
 impl ClassicReplica {
     /// Asks the other voters whether they would vote for this node in the next term.

@@ -14,7 +14,6 @@
 use super::message::ClassicMessage;
 use super::note::Note;
 use super::replica::{ClassicReplica, Cx, HEARTBEAT};
-use super::rule::Rule;
 use super::rulebook;
 use super::settings::{ClassicSettings, Reads};
 use super::waiting::{PendingRequest, Read, Reader, WaitCondition};
@@ -25,6 +24,7 @@ use crate::raft::listener::Applied;
 use crate::raft::log::Payload;
 use crate::raft::projection::ReadWait;
 use crate::raft::request::{ClientResponse, StateMachineRequest};
+use crate::raft::rule::Rule;
 
 /// The duration of a lease: the minimum election timeout, shortened to allow for clock drift.
 fn lease_us(settings: &ClassicSettings) -> u64 {

@@ -13,7 +13,6 @@ use super::note::{Cause, Note};
 use super::options::{Revision, RuleOptions};
 use super::progress::{Progress, Rejection, Update};
 use super::replica::{ClassicReplica, Cx, HEARTBEAT};
-use super::rule::Rule;
 use super::rulebook;
 use super::settings::{Backtracking, ClassicSettings};
 use super::state::Role;
@@ -22,6 +21,7 @@ use crate::executor::MICROS_PER_MILLI;
 use crate::raft::checks::{applied, check};
 use crate::raft::ids::ReplicaId;
 use crate::raft::log::Payload;
+use crate::raft::rule::Rule;
 use crate::raft::voters::quorum_value;
 
 /// With pipelining, a follower's unacknowledged entries are limited to about this many full AppendEntries requests.

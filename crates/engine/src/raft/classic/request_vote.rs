@@ -9,12 +9,12 @@ use super::entry_id::EntryId;
 use super::message::ClassicMessage;
 use super::note::{Cause, Note, Refusal};
 use super::replica::{ClassicReplica, Cx};
-use super::rule::Rule;
 use super::rulebook;
 use super::variant::Variant;
 use crate::executor::MICROS_PER_MILLI;
 use crate::raft::checks::{ProtocolRule, applied, check};
 use crate::raft::ids::ReplicaId;
+use crate::raft::rule::Rule;
 
 impl ClassicReplica {
     pub(super) fn on_request_vote(&mut self, candidate_id: ReplicaId, request: RequestVote, cx: &mut Cx<'_>) {

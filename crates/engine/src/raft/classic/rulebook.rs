@@ -15,12 +15,14 @@
 //!
 //! When you write a rule's text, use "must" for a condition. For an action, name everything that it changes or sends.
 
+use crate::raft::rule::Rule;
+
 crate::raft::checks::rulebook! {
     "terms" {
         RESTART = "raft-restart", "§5.1", None;
         HIGHER_TERM = "raft-higher-term", "§5.1", None;
         CURRENT_TERM = "raft-current-term", "§5.1", None;
-        LEADER_TERM = "raft-leader-term", "§5.1", Some("refuse_old_term");
+        LEADER_TERM = "raft-leader-term", "§5.1", Some(Rule::RefuseOldTerm);
         ONE_LEADER = "raft-one-leader", "§5.2", None;
         FOLLOW_LEADER = "raft-follow-leader", "§5.2", None;
         ONLY_LEADER = "raft-only-leader", "§5.1", None;
@@ -31,12 +33,12 @@ crate::raft::checks::rulebook! {
         NON_VOTER = "raft-non-voter", "D §4.2.2", None;
         PRE_VOTE = "raft-pre-vote", "D §9.6", None;
         START_ELECTION = "raft-start-election", "§5.2", None;
-        LEADER_CONTACT = "raft-leader-contact", "D §4.2.3", Some("lease_needs_votes");
+        LEADER_CONTACT = "raft-leader-contact", "D §4.2.3", Some(Rule::LeaseNeedsVotes);
         TRANSFER_VOTE = "raft-transfer-vote", "D §4.2.3", None;
-        PRE_VOTE_CONTACT = "raft-pre-vote-contact", "D §9.6", Some("pre_vote_lease");
-        ONE_VOTE = "raft-one-vote", "§5.2", Some("one_vote");
-        UP_TO_DATE = "raft-up-to-date", "§5.4.1", Some("compare_logs");
-        GRANT_VOTE = "raft-grant-vote", "§5.2", Some("vote_on_disk");
+        PRE_VOTE_CONTACT = "raft-pre-vote-contact", "D §9.6", Some(Rule::PreVoteLease);
+        ONE_VOTE = "raft-one-vote", "§5.2", Some(Rule::OneVote);
+        UP_TO_DATE = "raft-up-to-date", "§5.4.1", Some(Rule::CompareLogs);
+        GRANT_VOTE = "raft-grant-vote", "§5.2", Some(Rule::VoteOnDisk);
         GRANT_PRE_VOTE = "raft-grant-pre-vote", "D §9.6", None;
         CURRENT_ELECTION = "raft-current-election", "§5.2", None;
         ALREADY_WON = "raft-already-won", "§5.2", None;
@@ -54,11 +56,11 @@ crate::raft::checks::rulebook! {
         HEARTBEAT = "raft-heartbeat", "§5.2", None;
         SEND_ENTRIES = "raft-send-entries", "§5.3", None;
         PIPELINE = "raft-pipeline", "D §10.2.2", None;
-        CONSISTENCY = "raft-consistency", "§5.3", Some("check_prev");
+        CONSISTENCY = "raft-consistency", "§5.3", Some(Rule::CheckPrev);
         TERM_ORDER = "raft-term-order", "§5.3", None;
         KEEP_COMMITTED = "raft-keep-committed", "§5.4.3", None;
-        CONFLICT = "raft-conflict", "§5.3", Some("cut_at_conflict");
-        APPEND = "raft-append", "§5.3", Some("entries_on_disk");
+        CONFLICT = "raft-conflict", "§5.3", Some(Rule::CutAtConflict);
+        APPEND = "raft-append", "§5.3", Some(Rule::EntriesOnDisk);
         ACKNOWLEDGE = "raft-acknowledge", "§5.3", None;
         MATCH_INDEX = "raft-match-index", "§5.3", None;
         NEXT_INDEX = "raft-next-index", "§5.3", None;
@@ -67,31 +69,31 @@ crate::raft::checks::rulebook! {
     }
     "commit" {
         MAJORITY_MATCH = "raft-majority-match", "§5.3", None;
-        OWN_TERM = "raft-own-term", "§5.4.2", Some("count_own_term");
+        OWN_TERM = "raft-own-term", "§5.4.2", Some(Rule::CountOwnTerm);
         COMMIT = "raft-commit", "§5.3", None;
         FOLLOWER_COMMIT = "raft-follower-commit", "§5.3", None;
         APPLY = "raft-apply", "§5.3", None;
     }
     "snapshots" {
         SNAPSHOT_PROGRESS = "raft-snapshot-progress", "§7", None;
-        TAKE_SNAPSHOT = "raft-take-snapshot", "§7", Some("sessions_in_snapshot");
+        TAKE_SNAPSHOT = "raft-take-snapshot", "§7", Some(Rule::SessionsInSnapshot);
         SEND_SNAPSHOT = "raft-send-snapshot", "§7", None;
-        NEW_SNAPSHOT = "raft-new-snapshot", "§7", Some("keep_known");
+        NEW_SNAPSHOT = "raft-new-snapshot", "§7", Some(Rule::KeepKnown);
         KNOWN_SNAPSHOT = "raft-known-snapshot", "§7", None;
         STORE_CHUNK = "raft-store-chunk", "§7", None;
         INSTALL_SNAPSHOT = "raft-install-snapshot", "§7", None;
     }
     "membership" {
-        ONE_CHANGE = "raft-one-change", "D §4.1", Some("one_change");
+        ONE_CHANGE = "raft-one-change", "D §4.1", Some(Rule::OneChange);
         NO_CATCH_UP = "raft-no-catch-up", "D §4.2.1", None;
-        CHANGE_AFTER_COMMIT = "raft-change-after-commit", "D §4.1 (2015)", Some("change_after_own_entry");
+        CHANGE_AFTER_COMMIT = "raft-change-after-commit", "D §4.1 (2015)", Some(Rule::ChangeAfterOwnEntry);
         VALID_CHANGE = "raft-valid-change", "D §4.1", None;
-        CATCH_UP = "raft-catch-up", "D §4.2.1", Some("catch_up");
+        CATCH_UP = "raft-catch-up", "D §4.2.1", Some(Rule::CatchUp);
         CATCH_UP_FAILED = "raft-catch-up-failed", "D §4.2.1", None;
         APPEND_CONFIGURATION = "raft-append-configuration", "§6", None;
-        LATEST_CONFIGURATION = "raft-latest-configuration", "§6", Some("config_from_log");
-        REVERT_CONFIGURATION = "raft-revert-configuration", "D §4.1", Some("config_rolls_back");
-        LEAVE_JOINT = "raft-leave-joint", "§6", Some("joint");
+        LATEST_CONFIGURATION = "raft-latest-configuration", "§6", Some(Rule::ConfigFromLog);
+        REVERT_CONFIGURATION = "raft-revert-configuration", "D §4.1", Some(Rule::ConfigRollsBack);
+        LEAVE_JOINT = "raft-leave-joint", "§6", Some(Rule::Joint);
         REMOVED_LEADER = "raft-removed-leader", "§6", None;
     }
     "transfer" {
@@ -99,16 +101,16 @@ crate::raft::checks::rulebook! {
         TRANSFER_TARGET = "raft-transfer-target", "D §3.10", None;
         START_TRANSFER = "raft-start-transfer", "D §3.10", None;
         NO_TRANSFER = "raft-no-transfer", "D §3.10", None;
-        TRANSFER = "raft-transfer", "D §3.10", Some("transfer_when_caught_up");
+        TRANSFER = "raft-transfer", "D §3.10", Some(Rule::TransferWhenCaughtUp);
         TIMEOUT_NOW = "raft-timeout-now", "D §3.10", None;
         ABORT_TRANSFER = "raft-abort-transfer", "D §3.10", None;
     }
     "reads" {
         LOCAL_READ = "raft-local-read", "D §6.4", None;
         ASK_READ_INDEX = "raft-ask-read-index", "D §6.4", None;
-        READ_AFTER_COMMIT = "raft-read-after-commit", "§8", Some("own_entry_for_reads");
+        READ_AFTER_COMMIT = "raft-read-after-commit", "§8", Some(Rule::OwnEntryForReads);
         LEASE = "raft-lease", "D §6.4.1", None;
-        READ_QUORUM = "raft-read-quorum", "§8", Some("round_for_reads");
+        READ_QUORUM = "raft-read-quorum", "§8", Some(Rule::RoundForReads);
         SEND_READ_INDEX = "raft-send-read-index", "D §6.4", None;
         RESPOND = "raft-respond", "§8", None;
         ABORT_REQUESTS = "raft-abort-requests", "D §6.2", None;

@@ -4,9 +4,9 @@
 
 use super::members::Configuration;
 use super::options::RuleOptions;
-use super::rule::Rule;
 use crate::executor::MICROS_PER_MILLI;
 use crate::raft::ids::ReplicaSet;
+use crate::raft::rule::Rule;
 
 /// How a leader finds the last index at which a follower's log matches its own (§5.3).
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]

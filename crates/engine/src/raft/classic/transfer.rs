@@ -7,12 +7,12 @@ use super::extensions::Transfer;
 use super::message::ClassicMessage;
 use super::note::{Cause, Note};
 use super::replica::{ClassicReplica, Cx, HEARTBEAT, TRANSFER};
-use super::rule::Rule;
 use super::rulebook;
 use crate::executor::MICROS_PER_MILLI;
 use crate::raft::checks::{applied, check};
 use crate::raft::ids::ReplicaId;
 use crate::raft::request::RequestError;
+use crate::raft::rule::Rule;
 use std::cmp::Reverse;
 
 impl ClassicReplica {

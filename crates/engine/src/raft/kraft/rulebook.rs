@@ -9,9 +9,11 @@
 //! | Constant | The name by which the code refers to the rule |
 //! | Id | Selects the rule's text, the message `rule-<id>` in `locales/en/rules.ftl` |
 //! | Source | The Kafka Improvement Proposal (KIP-595) or Kafka issue (KAFKA-15489) that specifies the rule |
-//! | Switch | The field of [`Rules`](super::Rules) with which a user can disable it, if safety depends on it |
+//! | Switch | The [`Rule`] by which a user can disable it, if safety depends on it |
 //!
 //! When you write a rule's text, use "must" for a condition. For an action, name everything that it changes or sends.
+
+use crate::raft::rule::Rule;
 
 crate::raft::checks::rulebook! {
     "terms" {
@@ -35,10 +37,10 @@ crate::raft::checks::rulebook! {
         PRE_VOTE_FAILED = "kraft-pre-vote-failed", "KIP-996", None;
         START_ELECTION = "kraft-start-election", "KIP-595", None;
         VOTER_KEY = "kraft-voter-key", "KIP-853", None;
-        ONE_VOTE = "kraft-one-vote", "KIP-595", Some("one_vote");
+        ONE_VOTE = "kraft-one-vote", "KIP-595", Some(Rule::OneVote);
         NO_LEADER = "kraft-no-leader", "KIP-595", None;
-        UP_TO_DATE = "kraft-up-to-date", "KIP-595", Some("compare_logs");
-        GRANT_VOTE = "kraft-grant-vote", "KIP-595", Some("vote_on_disk");
+        UP_TO_DATE = "kraft-up-to-date", "KIP-595", Some(Rule::CompareLogs);
+        GRANT_VOTE = "kraft-grant-vote", "KIP-595", Some(Rule::VoteOnDisk);
         REPEAT_VOTE = "kraft-repeat-vote", "KIP-595", None;
         LATE_VOTE = "kraft-late-vote", "KIP-595", None;
         MAJORITY_VOTES = "kraft-majority-votes", "KIP-595", None;
@@ -73,8 +75,8 @@ crate::raft::checks::rulebook! {
         FETCH_TIMER = "kraft-fetch-timer", "KIP-595", None;
     }
     "commit" {
-        ONLY_VOTERS = "kraft-only-voters", "KIP-595", Some("only_voters");
-        OWN_EPOCH = "kraft-own-epoch", "KAFKA-12619", Some("own_epoch");
+        ONLY_VOTERS = "kraft-only-voters", "KIP-595", Some(Rule::OnlyVoters);
+        OWN_EPOCH = "kraft-own-epoch", "KAFKA-12619", Some(Rule::OwnEpoch);
         MAJORITY_OFFSET = "kraft-majority-offset", "KIP-595", None;
         HIGH_WATERMARK = "kraft-high-watermark", "KIP-595", None;
         FOLLOWER_WATERMARK = "kraft-follower-watermark", "KIP-595", None;
@@ -90,10 +92,10 @@ crate::raft::checks::rulebook! {
         INSTALL_SNAPSHOT = "kraft-install-snapshot", "KIP-630", None;
     }
     "membership" {
-        NO_PENDING_CHANGE = "kraft-no-pending-change", "KIP-853", Some("one_change");
+        NO_PENDING_CHANGE = "kraft-no-pending-change", "KIP-853", Some(Rule::OneChange);
         CHANGE_AFTER_COMMIT = "kraft-change-after-commit", "KIP-853", None;
         DYNAMIC_QUORUM = "kraft-dynamic-quorum", "KIP-853", None;
-        ONE_CHANGE = "kraft-one-change", "KIP-853", Some("one_change");
+        ONE_CHANGE = "kraft-one-change", "KIP-853", Some(Rule::OneChange);
         FLUSHES = "kraft-flushes", "KIP-853", None;
         NEW_VOTER = "kraft-new-voter", "KIP-853", None;
         CONNECTION = "kraft-connection", "KIP-853", None;

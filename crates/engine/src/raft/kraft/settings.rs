@@ -5,6 +5,7 @@
 
 use crate::executor::MICROS_PER_MILLI;
 use crate::raft::ids::ReplicaSet;
+use crate::raft::rule::Rule;
 use crate::raft::voters::Voters;
 
 /// The bootstrap servers: the nodes to which a replica sends Fetch when it knows no leader, because their responses can
@@ -127,19 +128,15 @@ impl Rules {
         one_change: true,
     };
 
-    /// The names, as used in scenario files, of the rules that safety depends on.
-    pub const NEEDED: [&'static str; 6] =
-        ["one_vote", "vote_on_disk", "compare_logs", "own_epoch", "only_voters", "one_change"];
-
-    /// Returns the switch for one of the names in [`NEEDED`](Self::NEEDED).
-    pub fn needed(&mut self, name: &str) -> Option<&mut bool> {
-        Some(match name {
-            "one_vote" => &mut self.one_vote,
-            "vote_on_disk" => &mut self.vote_on_disk,
-            "compare_logs" => &mut self.compare_logs,
-            "own_epoch" => &mut self.own_epoch,
-            "only_voters" => &mut self.only_voters,
-            "one_change" => &mut self.one_change,
+    /// The switch for a rule that safety depends on; `None` if KRaft does not have the rule.
+    pub const fn switch(&mut self, rule: Rule) -> Option<&mut bool> {
+        Some(match rule {
+            Rule::OneVote => &mut self.one_vote,
+            Rule::VoteOnDisk => &mut self.vote_on_disk,
+            Rule::CompareLogs => &mut self.compare_logs,
+            Rule::OwnEpoch => &mut self.own_epoch,
+            Rule::OnlyVoters => &mut self.only_voters,
+            Rule::OneChange => &mut self.one_change,
             _ => return None,
         })
     }

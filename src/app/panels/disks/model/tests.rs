@@ -39,7 +39,7 @@ fn log_end(session: &Session, node: ReplicaId) -> u64 {
 
 #[test]
 fn a_slow_sync_appears_in_the_cluster_view_the_executor_panel_and_the_diagram() {
-    let (mut session, leader) = elected(Family::PAPER, 1);
+    let (mut session, leader) = elected(Family::Classic, 1);
     act(&mut session, Some(leader), DiskOperation::SetDurations(Durations::new(1_400_000, 0, 0, SyncMode::Blocking)));
     write(&mut session, leader, 1);
     wait(&mut session, 0);
@@ -145,7 +145,7 @@ fn a_running_node_restarts_from_its_backup_or_with_any_offered_entry_damaged() {
 #[test]
 fn the_executor_modes_differ_when_applying_takes_time() {
     let has_diverged = |apply_us| {
-        let (mut session, leader) = elected(Family::PAPER, 4);
+        let (mut session, leader) = elected(Family::Classic, 4);
         act(&mut session, None, DiskOperation::SetDurations(Durations::new(0, apply_us, 0, SyncMode::Blocking)));
         write(&mut session, leader, 1);
         let mut mirror = Mirror::new(&session);

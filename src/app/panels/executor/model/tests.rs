@@ -5,7 +5,7 @@ use crate::app::panels::executor::view::list::{Row, TaskList, TaskState};
 use crate::app::panels::executor::view::picture::{Focus, Picture, Subject};
 use crate::app::stage::playback::model::next_task::TaskMoves;
 use crate::explain::explain;
-use crate::raft::{ExecutorMode, Family, Fault, ProtocolSettings, ReplicaId, RoleKind, TaskKind};
+use crate::raft::{ExecutorMode, Family, Fault, ProtocolSettings, ReplicaId, RoleKind, Rpc, TaskKind};
 use crate::report::narration::summary::narration;
 use crate::report::wording;
 use crate::scenario::Run;
@@ -130,7 +130,7 @@ fn a_press_runs_one_task_whose_row_says_what_changed() {
 #[test]
 fn the_past_rows_survive_a_cancellation_its_undo_and_a_link() {
     let node = ReplicaId(0);
-    let mut session = cluster(Family::PAPER.other(), ExecutorMode::SeparateEvents, 0);
+    let mut session = cluster(Family::Classic.other(), ExecutorMode::SeparateEvents, 0);
     for press in 0..30 {
         TaskMoves::default().run_next(&mut session, node).unwrap();
         let TaskList { past, waiting, .. } = list(&session, node);
@@ -148,7 +148,7 @@ fn replicate(session: &mut Session) -> ReplicaId {
     loop {
         assert!(session.step());
         let event = session.last_step()[0];
-        if matches!(event.kind, TraceEventKind::Delivered { summary, .. } if summary.kind.rpc() == Some("AppendEntries"))
+        if matches!(event.kind, TraceEventKind::Delivered { summary, .. } if summary.kind.rpc() == Some(Rpc::AppendEntries))
         {
             return event.replica;
         }
@@ -157,7 +157,7 @@ fn replicate(session: &mut Session) -> ReplicaId {
 
 #[test]
 fn a_message_becomes_a_task_that_replaces_the_election_timeout() {
-    let mut session = cluster(Family::PAPER, ExecutorMode::SeparateEvents, 0);
+    let mut session = cluster(Family::Classic, ExecutorMode::SeparateEvents, 0);
     let follower = replicate(&mut session);
     let TaskList { past, waiting, cancelled, .. } = list(&session, follower);
     assert!(past.iter().any(|row| row.message.as_deref() == Some("AppendEntries request")));
@@ -181,7 +181,7 @@ fn a_completed_shutdown_shows_that_its_timeout_never_ran() {
 #[test]
 fn the_comparison_shows_one_message_under_all_three_designs() {
     for mode in [ExecutorMode::OnePoll, ExecutorMode::SeparateEvents] {
-        let mut session = cluster(Family::PAPER, mode, 0);
+        let mut session = cluster(Family::Classic, mode, 0);
         let follower = replicate(&mut session);
         let lists = lists(&session, Focus { subject: Subject::Designs, ..focus(follower) });
         let marked: Vec<&Row> = lists.iter().flat_map(|list| &list.past).filter(|row| row.is_marked).collect();
@@ -251,7 +251,7 @@ fn every_task_that_a_lesson_names_is_in_the_picture() {
 
 #[test]
 fn a_voter_that_hears_from_the_winner_learns_who_leads() {
-    let mut session = cluster(Family::PAPER, ExecutorMode::SeparateEvents, 0);
+    let mut session = cluster(Family::Classic, ExecutorMode::SeparateEvents, 0);
     assert!(session.elect(ReplicaId(0)));
     let voter = ReplicaId(1);
     while session.sim().status(voter).unwrap().leader.is_none() && session.step() {}

@@ -15,7 +15,7 @@ use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::offer::Offer;
 use crate::app::stage::run::model::view_state::{Overlay, ViewMsg, Viewpoint};
 use crate::executor::NEVER;
-use crate::raft::{ReplicaId, RoleKind, Traffic, Verdict};
+use crate::raft::{ReplicaId, RoleKind, Rpc, Traffic, Verdict};
 use crate::report::flights::{find_flight, message_of};
 use crate::report::narration::requests::at_node;
 use crate::report::wording::{self, language};
@@ -88,7 +88,7 @@ fn next_message_offer(sim: &Sim, event: &EventView) -> Option<Offer> {
     let is_obsolete = |flight_name @ (from, to, ..): FlightName| {
         let [sender, receiver] = [from, to].map(|id| sim.ids().find(|&node| node == id).and_then(|id| sim.status(id)));
         summary_of(flight_name).is_some_and(|message| {
-            let is_pre_vote_over = message.kind.rpc() == Some("PreVote")
+            let is_pre_vote_over = message.kind.rpc() == Some(Rpc::PreVote)
                 && sender.is_some_and(|status| status.role != RoleKind::Prospective);
             is_pre_vote_over
                 || message.kind.has_term()

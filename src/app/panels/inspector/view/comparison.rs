@@ -3,7 +3,9 @@
 
 use crate::label;
 use crate::raft::checks::RuleName;
-use crate::raft::{AnyKind, MessageSummary, Payload, Records, Replica, ReplicaId, RoleKind, Status, Value, Verdict};
+use crate::raft::{
+    AnyKind, MessageSummary, Payload, Records, Replica, ReplicaId, RoleKind, Rpc, Status, Value, Verdict,
+};
 use crate::report::values::format_value;
 use crate::report::wording::{self, language};
 use crate::session::Session;
@@ -350,7 +352,8 @@ pub fn comparisons(
     message.fields(from, &mut |name, value| arrival.fields.push((name, value)));
     let mut rows: Vec<_> = arrival.fields.iter().filter_map(|(name, value)| arrival.main_row(name, value)).collect();
     rows.extend(arrival.fields.iter().filter_map(|(name, value)| arrival.extra_row(name, value)));
-    if arrival.summary.verdict == Verdict::Request && matches!(arrival.summary.kind.rpc(), Some("RequestVote" | "Vote"))
+    if arrival.summary.verdict == Verdict::Request
+        && matches!(arrival.summary.kind.rpc(), Some(Rpc::RequestVote | Rpc::Vote))
     {
         rows.push(arrival.vote_row());
     }

@@ -6,7 +6,7 @@
 use crate::app::common::model::fields::{format_number, read};
 use crate::raft::classic::{Backtracking, Reads, WhenRefused};
 use crate::raft::kraft::{Bootstrap, VoterSource};
-use crate::raft::{ExecutorMode, Family, ProtocolSettings, ReplicaSet};
+use crate::raft::{ExecutorMode, Family, ProtocolSettings, ReplicaSet, Rule};
 use crate::scenario::{Code, InputError, Run};
 use crate::sim::LinkConditions;
 
@@ -294,7 +294,7 @@ pub struct Draft {
     /// One text for each of the [`fields`]: the typed text, `true` or `false`, or the index of the selected option.
     pub texts: Vec<String>,
     /// The disabled rules, by their names in scenario files.
-    pub disabled_rules: Vec<&'static str>,
+    pub disabled_rules: Vec<Rule>,
     /// The validation error, if there is one.
     pub error: Option<InputError>,
 }
@@ -351,7 +351,7 @@ impl Draft {
                 Kind::Choice(_, set) => set(&mut run, text.parse().unwrap_or(0)),
             }
         }
-        for rule in ProtocolSettings::rules(self.family) {
+        for &rule in ProtocolSettings::rules(self.family) {
             run.protocol.switch(rule, !self.disabled_rules.contains(&rule));
         }
         if run.replicas != base.replicas {

@@ -75,15 +75,15 @@ fn rule_item(rule: &'static ProtocolRule, applied_rule: Option<&AppliedRule>, pr
             <li {class} tabindex={is_search_result.then_some("-1")}>{ rule_statement(rule, None, false) }</li>
         };
     }
-    // A rule's `switch` names the setting that disables it. Each such setting has a stored run that goes wrong without
-    // the rule.
+    // Each rule that can be disabled has a stored run that goes wrong without it.
     let is_disabled = rule.switch.is_some_and(|switch| rules.disabled.contains(&switch));
     let open_counterexample = rule.switch.map(|switch| {
         let family = rules.family;
-        on_effect.reform(move |_: MouseEvent| Effect::OpenExample(counterexample_link(family, switch).to_owned()))
+        on_effect
+            .reform(move |_: MouseEvent| Effect::OpenExample(counterexample_link(family, switch.into()).to_owned()))
     });
     let variant = |&variant: &Variant| {
-        let button_label = label!("rules-what-if", change = rule_change_name(variant.name()));
+        let button_label = label!("rules-what-if", change = rule_change_name(variant.into()));
         html! { <Button onclick={props.on_variant.reform(move |_| variant)}>{ button_label }</Button> }
     };
     let variant_buttons = Variant::ALL.iter().filter(|variant| variant.standard_rule() == rule).map(variant);

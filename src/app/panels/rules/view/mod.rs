@@ -5,7 +5,7 @@ pub mod states;
 
 use crate::label;
 use crate::raft::checks::{Check, ProtocolRule};
-use crate::raft::{Family, Value};
+use crate::raft::{Family, Rule, Value};
 use crate::report::values::format_value;
 use crate::session::Session;
 use std::cmp::Ordering;
@@ -84,5 +84,5 @@ pub struct Rules {
     pub caption: String,
     pub applied: Vec<AppliedRule>,
     /// The names of the disabled rules, as in [`ProtocolRule::switch`].
-    pub disabled: Vec<&'static str>,
+    pub disabled: Vec<Rule>,
 }

@@ -1,10 +1,10 @@
 //! The content of the sequence diagram. It is read from the traces of events, not from the times at which messages
 //! were scheduled to arrive, so it shows the order in which things happened.
 
-use crate::app::common::view::message_filter::{TrafficKinds, is_routine_traffic, kind};
+use crate::app::common::view::message_filter::{TrafficKinds, is_routine_traffic};
 use crate::label;
 use crate::raft::{AnyKind, MessageSummary, ReplicaId, RoleKind, TaskKind};
-use crate::report::rpc::{MessageId, MessageNamer, Rpc, accessible_name};
+use crate::report::rpc::{MessageId, MessageName, MessageNamer, accessible_name};
 use crate::report::wording::{self, language};
 use crate::session::Session;
 use crate::sim::{Command, EventName, MarkKind, SendOutcome, TraceEvent, TraceEventKind, client_id};
@@ -45,7 +45,7 @@ pub enum End {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Message {
     pub id: MessageId,
-    pub rpc: Rpc,
+    pub rpc: MessageName,
     /// The accessible name.
     pub description: String,
     pub term: u32,
@@ -117,7 +117,7 @@ fn visible_events(session: &Session, max_events: usize, hidden_kinds: TrafficKin
     let current_step = session.begun();
     let is_shown = |&(step, trace): &(u64, &[TraceEvent])| {
         let mut kinds = trace.iter().filter_map(|event| match &event.kind {
-            TraceEventKind::Sent { summary, .. } | TraceEventKind::Delivered { summary, .. } => Some(kind(summary)),
+            TraceEventKind::Sent { summary, .. } | TraceEventKind::Delivered { summary, .. } => Some(summary.traffic()),
             _ => None,
         });
         step == current_step || kinds.clone().next().is_none() || kinds.any(|kind| !hidden_kinds.has(kind))
@@ -174,7 +174,7 @@ pub fn sequence(session: &Session, max_events: usize, hidden_kinds: TrafficKinds
         .flights()
         .map(|(key, flight)| (key.at_us, (key.from, key.to, key.number), flight.message.summary()))
         .collect();
-    in_flight.retain(|(_, id, summary)| !ends_later(*id) && !hidden_kinds.has(kind(summary)));
+    in_flight.retain(|(_, id, summary)| !ends_later(*id) && !hidden_kinds.has(summary.traffic()));
     in_flight.sort_by_key(|&(at_us, id, _)| (at_us, id));
     let omitted_count = in_flight.len().saturating_sub(IN_FLIGHT_MAX);
     message_ends.extend(in_flight.into_iter().take(IN_FLIGHT_MAX).map(|(_, id, summary)| (id, summary, End::InFlight)));
@@ -203,7 +203,7 @@ pub fn sequence(session: &Session, max_events: usize, hidden_kinds: TrafficKinds
         events: shown_events.iter().filter_map(event).collect(),
         messages: message_ends
             .into_iter()
-            .filter(|(_, summary, _)| !hidden_kinds.has(kind(summary)))
+            .filter(|(_, summary, _)| !hidden_kinds.has(summary.traffic()))
             .map(to_message)
             .collect(),
         omitted: omitted_count,

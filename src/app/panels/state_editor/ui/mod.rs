@@ -73,10 +73,10 @@ impl Grid<'_> {
         language().who(ReplicaId(u8::try_from(row).unwrap_or(0))).capital().plain(&self.node_names)
     }
 
-    /// The columns after the name, the log and the role, with their headings. `Family::PAPER` is Raft; KRaft has no
+    /// The columns after the name, the log and the role, with their headings. `Family::Classic` is Raft; KRaft has no
     /// nextIndex or matchIndex. *Side* is the node's side of a network partition.
     fn columns(&self) -> Vec<(Column, String)> {
-        let variable_names: &[&str] = if self.family == Family::PAPER {
+        let variable_names: &[&str] = if self.family == Family::Classic {
             &["currentTerm", "votedFor", "commitIndex", "nextIndex", "matchIndex"]
         } else {
             &["leaderEpoch", "votedId", "highWatermark"]
@@ -165,7 +165,7 @@ impl Grid<'_> {
             (Some(Role::Crashed), label!("editor-crashed")),
             (Some(Role::Spare), label!("raft-spare")),
         ];
-        roles.retain(|(role, _)| *role != Some(Role::Candidate) || self.family == Family::PAPER);
+        roles.retain(|(role, _)| *role != Some(Role::Candidate) || self.family == Family::Classic);
         let (current_role, finding_id) =
             (self.editor.table.rows[row_index].chosen_role(), self.finding_id(Cell::Role(row_index)));
         let options: Rc<[String]> = roles.iter().map(|(_, text)| text.clone()).collect();
@@ -361,7 +361,7 @@ fn TableForm(props: &TableFormProps) -> Html {
                 <Preview editor={editor.clone()} />
             </div>
             <div>{ for grid.finding_messages(|cell| cell == Cell::All) }</div>
-            if grid.family != Family::PAPER {
+            if grid.family != Family::Classic {
                 <p class="note">{ label!("editor-kraft") }</p>
             }
             <p
@@ -424,7 +424,7 @@ fn TableForm(props: &TableFormProps) -> Html {
                 >
                     { start_label }
                 </Button>
-                if grid.family == Family::PAPER {
+                if grid.family == Family::Classic {
                     <Button disabled={awaits_confirmation} onclick={send.reform(|_| StateEditorMsg::FindHistory)}>
                         { search_label }
                     </Button>

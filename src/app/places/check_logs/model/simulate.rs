@@ -243,7 +243,7 @@ fn build_run(replay: &Replay, nodes: &[Node]) -> Result<Run, InputError> {
     let runs = outcomes.iter().filter_map(|outcome| Some((outcome.run.as_ref()?, problem_count(outcome))));
     runs.min_by_key(|&(_, problem_count)| problem_count).map(|(run, _)| run.clone()).ok_or_else(|| {
         let first_finding = outcomes.iter().rev().find_map(|outcome| outcome.findings.first());
-        let reason = first_finding.map(|first_finding| finding(&first_finding.problem, Family::PAPER).plain(&[]));
+        let reason = first_finding.map(|first_finding| finding(&first_finding.problem, Family::Classic).plain(&[]));
         InputError::new(Code::Contradiction, "starts", reason.unwrap_or_default())
     })
 }

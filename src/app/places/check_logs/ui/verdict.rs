@@ -142,7 +142,7 @@ fn first_violation(
                             kind={ButtonKind::Primary}
                             href={address::of_run(link, /* is_protocol_view */ false)}
                             target="_blank"
-                            title={wording::rule_change_name(rule_change)}
+                            title={wording::rule_change_name(*rule_change)}
                         >
                             { label!("trace-counterexample") }
                         </Button>

@@ -1,7 +1,7 @@
 //! Builds the state table, the sequence diagram and the time axis for the replay of an imported log, in the same types
 //! as for a simulation.
 
-use super::replay::{describe, joined_nodes, phrases, role_and_term, rpc, silent_label, stopped_label};
+use super::replay::{describe, joined_nodes, message_name, phrases, role_and_term, silent_label, stopped_label};
 use crate::app::panels::sequence::view::content::{End, Event, Lifeline, Message, Sequence};
 use crate::app::stage::node_table::view::variables::{StateCell, StateTable, Variable};
 use crate::app::stage::timeline::view::leader_timeline::{Axis, LeaderTimeline};
@@ -126,7 +126,7 @@ pub fn sequence(replay: &Replay, event_count: usize) -> Sequence {
         let arrival = in_flight.arrives.filter(|&event_index| event_index < end && replay.shows_arrival(in_flight));
         Message {
             id: (message.from, message.to, u32::try_from(in_flight.sent).unwrap_or(u32::MAX)),
-            rpc: rpc(&replay.trace, message),
+            rpc: message_name(&replay.trace, message),
             description: describe(&replay.trace, message),
             term: message.term.unwrap_or(0),
             is_heartbeat: message.kind == Kind::Heartbeat,

@@ -8,10 +8,10 @@ use crate::app::stage::cluster::view::messages::{Flight, MessageStyle};
 use crate::app::stage::cluster::view::scene::{Node, Scene};
 use crate::app::stage::timeline::view::leader_timeline::{Campaign, LeaderPeriod, LeaderTimeline};
 use crate::explain::Headline;
-use crate::raft::{ReplicaId, ReplicaSet, RoleKind, Traffic};
+use crate::raft::{ReplicaId, ReplicaSet, RoleKind, Rpc, Traffic};
 use crate::report::logs::names::{node_name, plain, response_outcome, trace_family, trace_terminology};
 use crate::report::narration::summary::Narration;
-use crate::report::rpc::Rpc;
+use crate::report::rpc::MessageName;
 use crate::report::wording::language;
 use crate::text::{Phrases, Terminology, log_event};
 use crate::trace::{Format, InferredNode, Kind, Message, MessageInFlight, Replay, Trace};
@@ -146,14 +146,16 @@ pub fn scene(replay: &Replay) -> Scene {
 }
 
 /// The label of a message, such as `RequestVote t3`, and the outcome if it is a response.
-pub(crate) fn rpc(trace: &Trace, message: &Message) -> Rpc {
+pub(crate) fn message_name(trace: &Trace, message: &Message) -> MessageName {
     let is_kafka = trace.format == Format::Kafka;
-    let name = if is_kafka && message.kind == Kind::Vote { "Vote" } else { log_event::rpc_name(message.kind) };
+    let rpc = if is_kafka && message.kind == Kind::Vote { Some(Rpc::Vote) } else { log_event::rpc(message.kind) };
+    let name = rpc.map_or_else(|| log_event::rpc_name(message.kind), Rpc::name);
     let term_prefix = if is_kafka { 'e' } else { 't' };
     // Systems log the node's own term with a pre-vote, not the term in the message.
     let term = message.term.filter(|_| message.kind != Kind::PreVote || !trace.format.is_known_system());
     let outcome = message.is_answer.then(|| response_outcome(message));
-    Rpc {
+    MessageName {
+        rpc,
         name: name.into(),
         title: term.map_or_else(|| name.into(), |term| format!("{name} {term_prefix}{term}")),
         outcome,
@@ -163,13 +165,13 @@ pub(crate) fn rpc(trace: &Trace, message: &Message) -> Rpc {
 /// The accessible name of a message.
 pub(crate) fn describe(trace: &Trace, message: &Message) -> String {
     let (from, to) = (node_name(trace, message.from), node_name(trace, message.to));
-    label!("rpc-from-to", rpc = rpc(trace, message).line(), from = from, to = to)
+    label!("rpc-from-to", rpc = message_name(trace, message).line(), from = from, to = to)
 }
 
 /// A message as the cluster view animates it.
 fn flight(replay: &Replay, in_flight: &MessageInFlight) -> Flight {
     let message = &in_flight.message;
-    let Rpc { title, outcome, .. } = rpc(&replay.trace, message);
+    let MessageName { rpc, title, outcome, .. } = message_name(&replay.trace, message);
     let is_routine = matches!(message.kind, Kind::Append | Kind::Heartbeat) && message.ok != Some(false);
     let style = match (message.is_answer, is_routine && message.entries.unwrap_or(0) == 0) {
         (false, true) => MessageStyle::Heartbeat,
@@ -204,8 +206,8 @@ fn flight(replay: &Replay, in_flight: &MessageInFlight) -> Flight {
         lost: in_flight.arrives.is_none().then_some(None),
         held: None,
         is_routine: message.kind == Kind::Heartbeat,
-        kind: if matches!(message.kind, Kind::Vote | Kind::PreVote) { Traffic::Votes } else { Traffic::Entries }
-            as usize,
+        traffic: if rpc.is_some_and(Rpc::is_vote) { Traffic::Votes } else { Traffic::Entries },
+        rpc,
     }
 }
 

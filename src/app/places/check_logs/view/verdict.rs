@@ -4,7 +4,7 @@ use super::panels::state_table;
 use super::table::proof_table;
 use crate::app::stage::node_table::view::table::NodeTable;
 use crate::app::stage::node_table::view::variables::StateTable;
-use crate::raft::{Family, ReplicaId, ReplicaSet};
+use crate::raft::{Family, ReplicaId, ReplicaSet, Rule, RuleChange, Variant};
 use crate::report::counterexample::stored_counterexample;
 use crate::report::logs::findings::Finding;
 use crate::report::logs::names::heading;
@@ -14,20 +14,20 @@ use std::rc::Rc;
 
 /// Maps a violation's code to the simulator's rule change that makes the same mistake. The stored counterexample for
 /// that change shows the user why the rule is needed for safety.
-fn changed_rule(code: &str, after_restart: bool) -> Option<&'static str> {
+fn changed_rule(code: &str, after_restart: bool) -> Option<RuleChange> {
     Some(match (code, after_restart) {
-        ("two_votes", true) | ("lost_vote", _) => "volatile_vote",
-        ("stale_term_accepted", true) | ("lost_term", _) => "volatile_term",
-        ("lost_entries", true) => "entries_on_disk",
-        ("two_votes" | "two_leaders", _) => "one_vote",
-        ("no_majority", _) => "count_stale_votes",
-        ("stale_term_accepted", _) => "refuse_old_term",
-        ("vote_for_older_log" | "committed_entry_replaced", _) => "compare_logs",
-        ("accepted_without_match", _) => "check_prev",
-        ("lost_entries", _) => "cut_at_conflict",
-        ("commit_beyond_match", _) => "commit_to_log_end",
-        ("commit_old_term", _) => "count_own_term",
-        ("commit_without_majority", _) => "match_from_log_end",
+        ("two_votes", true) | ("lost_vote", _) => Variant::VolatileVote.into(),
+        ("stale_term_accepted", true) | ("lost_term", _) => Variant::VolatileTerm.into(),
+        ("lost_entries", true) => Rule::EntriesOnDisk.into(),
+        ("two_votes" | "two_leaders", _) => Rule::OneVote.into(),
+        ("no_majority", _) => Variant::CountStaleVotes.into(),
+        ("stale_term_accepted", _) => Rule::RefuseOldTerm.into(),
+        ("vote_for_older_log" | "committed_entry_replaced", _) => Rule::CompareLogs.into(),
+        ("accepted_without_match", _) => Rule::CheckPrev.into(),
+        ("lost_entries", _) => Rule::CutAtConflict.into(),
+        ("commit_beyond_match", _) => Variant::CommitToLogEnd.into(),
+        ("commit_old_term", _) => Rule::CountOwnTerm.into(),
+        ("commit_without_majority", _) => Variant::MatchFromLogEnd.into(),
         _ => return None,
     })
 }
@@ -46,7 +46,7 @@ pub struct Proof {
     /// The log index that the violation concerns, which the table highlights.
     pub log_index: Option<u64>,
     /// The changed rule and the link of a simulated run in which it breaks safety.
-    pub counterexample: Option<(&'static str, String)>,
+    pub counterexample: Option<(RuleChange, String)>,
 }
 
 impl Proof {
@@ -74,7 +74,7 @@ impl Proof {
             violation.suspect.is_some_and(|suspect| !matches!(suspect, Suspect::EarlierGrants | Suspect::Truncation));
         let counterexample = changed_rule(finding.code, finding.after_restart).filter(|_| !has_other_cause);
         let counterexample = counterexample
-            .and_then(|rule_name| Some((rule_name, stored_counterexample(Family::PAPER, rule_name)?.run.to_link())));
+            .and_then(|change| Some((change, stored_counterexample(Family::Classic, change)?.run.to_link())));
         Self { lifelines, steps, table: Rc::new(table), is_before_violation, log_index, counterexample }
     }
 }
@@ -89,15 +89,13 @@ mod tests {
         let manual = include_str!("../../../../../docs/reference/traces.md");
         let rule_per_code =
             manual.split('`').flat_map(|code| [false, true].map(|after_restart| changed_rule(code, after_restart)));
-        let changes: std::collections::BTreeSet<_> = rule_per_code.flatten().collect();
+        let changes: std::collections::BTreeMap<_, _> =
+            rule_per_code.flatten().map(|change| (change.name(), change)).collect();
         assert_eq!(changes.len(), 12);
-        for change in changes {
-            let link = stored_counterexample(Family::PAPER, change).expect(change).run.to_link();
+        for (name, change) in changes {
+            let link = stored_counterexample(Family::Classic, change).expect(name).run.to_link();
             let session = Session::from_run(crate::scenario::Run::from_link(&link).unwrap().unwrap()).unwrap();
-            assert!(
-                session.base().protocol.changes().contains(&change) && !session.sim().violations().is_empty(),
-                "{change}"
-            );
+            assert!(session.base().protocol.has(change) && !session.sim().violations().is_empty(), "{name}");
         }
     }
 }

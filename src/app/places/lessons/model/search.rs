@@ -14,7 +14,7 @@ use crate::lesson::story::Story;
 use crate::lesson::{Answer, Chapter, Lesson};
 use crate::practice::Kind;
 use crate::raft::checks::ProtocolRule;
-use crate::raft::{Family, ProtocolSettings, QUORUM, Variant};
+use crate::raft::{Family, ProtocolSettings, RuleChange, Variant};
 use crate::report::wording::{language, rule_change_name};
 use crate::scenario::Run;
 use crate::text::{LANGUAGES, Language, fluent};
@@ -26,7 +26,7 @@ pub enum Target {
     Term(usize),
     Rule(Family, &'static ProtocolRule),
     /// A change in *What if?*, by name.
-    Variant(&'static str),
+    RuleChange(RuleChange),
     WhatIf(Tab),
     Panel(Overlay),
     Pane(Pane),
@@ -109,7 +109,7 @@ impl Scope {
     fn of_chapters(lesson: &Lesson) -> Vec<Self> {
         // PreVote and CheckQuorum are optional in Raft, but rules of KRaft.
         let lacks_safeguard = |settings: &ProtocolSettings| {
-            settings.family() != Family::PAPER && !(settings.has_pre_vote() && settings.has_check_quorum())
+            settings.family() != Family::Classic && !(settings.has_pre_vote() && settings.has_check_quorum())
         };
         let scope = |link: &String| match Run::from_link(link) {
             Ok(Some(run)) if !run.protocol.changes().is_empty() || lacks_safeguard(&run.protocol) => Self::ChangedRules,
@@ -212,7 +212,7 @@ impl Search {
     /// Adds a title, its keywords and its text.
     fn add(&mut self, hit: Hit, [title, keywords, text]: [&str; 3], weight: f64) {
         let is_kafka = match hit.destination {
-            Destination::Page(Target::Rule(family, _)) => family != Family::PAPER,
+            Destination::Page(Target::Rule(family, _)) => family != Family::Classic,
             _ => title.lines().next().is_some_and(mentions_kafka),
         };
         self.index.add(DocumentText { title, keywords, chapters: &[text], weight, is_kafka });
@@ -248,7 +248,7 @@ impl Search {
                 continue;
             }
             // The run in the lesson's thumbnail tells its protocol.
-            let is_kafka = matches!(Run::from_link(&lesson.thumbnail_link), Ok(Some(run)) if run.protocol.family() != Family::PAPER);
+            let is_kafka = matches!(Run::from_link(&lesson.thumbnail_link), Ok(Some(run)) if run.protocol.family() != Family::Classic);
             self.index.add(DocumentText {
                 title: &lesson.title,
                 keywords: &lesson.keywords,
@@ -318,10 +318,9 @@ impl Search {
                 let (topic, protocol) = (format!("topic-{topic}"), language().terminology_of(family).protocol);
                 for &rule in rules {
                     // A rule that can be disabled is also found by the label of its switch.
-                    let switch_labels = rule
-                        .switch
-                        .into_iter()
-                        .flat_map(|name| loaded_languages().map(|language| language.phrases().rule_label(name)));
+                    let switch_labels = rule.switch.into_iter().flat_map(|switch| {
+                        loaded_languages().map(move |language| language.phrases().rule_label(switch))
+                    });
                     let switch_labels: String = switch_labels.map(|name| format!("{name}\n")).collect();
                     let keywords = format!("{switch_labels}{}{protocol} {}", translations(&topic), rule.source);
                     let detail = format!("{protocol} · {} · {}", label!(&topic), rule.source);
@@ -334,18 +333,18 @@ impl Search {
 
     /// Indexes the rule changes of *What if?*. Their verdicts are left out, because it asks for a guess first.
     fn add_rule_changes(&mut self) {
-        let change_hit = |name, change: String, detail: &str| {
-            let title = label!("lessons-variant", change = change);
-            hit(Destination::Page(Target::Variant(name)), title, "lessons-rule-variants", detail)
+        let change_hit = |change, detail: &str| {
+            let title = label!("lessons-variant", change = rule_change_name(change));
+            hit(Destination::Page(Target::RuleChange(change)), title, "lessons-rule-variants", detail)
         };
         let quorum_labels = ["what-if-election-quorum", "what-if-commit-quorum"].map(translations).concat();
-        let quorum_hit = change_hit(QUORUM, label!("what-if-quorum"), "");
+        let quorum_hit = change_hit(RuleChange::Quorum, "");
         self.add(quorum_hit, [&translations("what-if-quorum"), "", &quorum_labels], OTHER_WEIGHT);
         for rule_variant in Variant::ALL {
             let (name, rule) = (rule_variant.name(), rule_variant.rule());
             let title = translations(&format!("variant-{}", name.replace('_', "-")));
             let detail = label!("lessons-variant-rule", rule = wording(rule));
-            let hit = change_hit(name, rule_change_name(name), &detail);
+            let hit = change_hit(RuleChange::Variant(*rule_variant), &detail);
             self.add(hit, [&title, "", &translations(&message_id(rule))], OTHER_WEIGHT);
         }
     }

@@ -75,7 +75,8 @@ fn log_table(rows: Vec<LogRow>, columns_min: u64, trailing: Vec<(&'static str, V
     let nodes = (0..).map(ReplicaId).zip(rows.iter().map(|row| row.name.clone())).collect();
     let actions = rows.iter().map(|row| row.action).collect();
     let spec = TableSpec { nodes, trailing, ..TableSpec::default() };
-    let table = NodeTable::new(language().terminology_of(Family::PAPER), spec, &Rows { rows, columns_min }, WIDTH_REM);
+    let table =
+        NodeTable::new(language().terminology_of(Family::Classic), spec, &Rows { rows, columns_min }, WIDTH_REM);
     LogTable { table: Rc::new(NodeTable { spare_columns: 0, ..table }), actions }
 }
 

@@ -1,8 +1,8 @@
 //! Where a student can study a rule after a mistake.
 
 use crate::label;
-use crate::raft::Family;
 use crate::raft::checks::ProtocolRule;
+use crate::raft::{Family, Variant};
 use crate::report::counterexample::counterexample_link;
 
 /// The name of the lesson that teaches a rule.
@@ -26,8 +26,9 @@ pub fn lesson(rule: &ProtocolRule) -> Option<&'static str> {
 pub fn counterexample(rule: &ProtocolRule) -> Option<&'static str> {
     // A counterexample is stored under the name of the setting that disables its rule (`rule.switch`). For the
     // follower's commit rule, it is stored under the name of a faulty variant of that rule.
-    let rule_change = if rule.id == "raft-follower-commit" { "commit_to_log_end" } else { rule.switch? };
-    Some(counterexample_link(Family::PAPER, rule_change)).filter(|link| !link.is_empty())
+    let rule_change =
+        if rule.id == "raft-follower-commit" { Variant::CommitToLogEnd.into() } else { rule.switch?.into() };
+    Some(counterexample_link(Family::Classic, rule_change)).filter(|link| !link.is_empty())
 }
 
 /// The short name of a rule.

@@ -11,7 +11,7 @@ use yew::prelude::*;
 
 fn log_table(rows: &[LogRow]) -> Html {
     let logs: Vec<_> = rows.iter().map(|row| (row.label.clone(), row.offset, row.terms.as_slice())).collect();
-    html! { <Table table={Rc::new(NodeTable::of_terms(language().terminology_of(Family::PAPER), &logs))} /> }
+    html! { <Table table={Rc::new(NodeTable::of_terms(language().terminology_of(Family::Classic), &logs))} /> }
 }
 
 fn exhibit_figure(exhibit: Exhibit) -> Html {

@@ -34,9 +34,7 @@ fn simplified_scene(session: &Session) -> Scene {
     // The label of an acknowledgement would cover the stored values. So of the responses in flight, only votes and
     // replies to the client are kept.
     scene.flights.retain(|flight| {
-        flight.style != MessageStyle::Response
-            || flight.kind == Traffic::Votes as usize
-            || client_number(flight.to).is_some()
+        flight.style != MessageStyle::Response || flight.traffic == Traffic::Votes || client_number(flight.to).is_some()
     });
     scene
 }

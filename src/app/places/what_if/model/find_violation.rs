@@ -2,6 +2,7 @@
 //! then shrinks that run to the actions that matter. This file builds the worker's tasks, and follows its reports.
 
 use crate::app::common::model::worker::{Counterexample, Job, Report, Task};
+use crate::raft::RuleChange;
 use crate::scenario::Run;
 use crate::session::Condition;
 
@@ -23,7 +24,7 @@ pub struct SearchOptions {
     /// The condition to search for, as an index into [`SEARCH_CONDITIONS`].
     pub condition_index: usize,
     /// The name of the rule to disable or change during the search, such as `one_vote`.
-    pub rule_change: Option<&'static str>,
+    pub rule_change: Option<RuleChange>,
     /// Whether to search the current cluster instead of random ones.
     pub uses_current_cluster: bool,
 }
@@ -84,7 +85,7 @@ impl ViolationSearch {
                 self.progress = Progress::Searching { events: 0, runs: 0, events_per_second: 0.0 };
                 let SearchOptions { condition_index, rule_change, uses_current_cluster: is_here } = self.options;
                 let condition = SEARCH_CONDITIONS.get(condition_index).copied().flatten();
-                Job::Search { condition, off: rule_change.map(str::to_owned), is_here, seed }
+                Job::Search { condition, off: rule_change.map(|change| change.name().to_owned()), is_here, seed }
             }
             FindViolationMsg::Shrink => {
                 self.progress = Progress::Shrinking;

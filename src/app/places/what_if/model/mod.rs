@@ -3,7 +3,7 @@
 pub mod catalogue;
 pub mod find_violation;
 pub mod form;
-pub mod rule_change;
+pub mod proposal;
 pub mod state;
 mod storage;
 #[cfg(test)]

@@ -1,9 +1,9 @@
-//! The state of *What if?*. In its first tab, the user picks a [`RuleChange`], guesses its impact, and gets a verdict.
+//! The state of *What if?*. In its first tab, the user picks a [`Proposal`], guesses its impact, and gets a verdict.
 //! In the second, they run an experiment, which compares settings over many random runs (trials). The third is [*Find a
 //! violation*](super::find_violation).
 
 use super::form::ExperimentForm;
-use super::rule_change::RuleChange;
+use super::proposal::Proposal;
 use crate::app::common::model::route::{Parameters, Route, Screen};
 use crate::app::common::model::worker::Counterexample;
 use crate::experiment::{Design, Measure, Report, Study};
@@ -23,7 +23,7 @@ pub enum Tab {
 pub enum WhatIfMsg {
     Show(Tab),
     /// Selects a change, and opens the screen if necessary.
-    Choose(RuleChange),
+    Choose(Proposal),
     Guess(Impact),
     FindCounterexample,
     /// Starts the current cluster with the change. The flag keeps the changes that it already has.
@@ -84,7 +84,7 @@ pub enum WorkerActivity {
 #[derive(Clone, Debug, Default)]
 pub struct WhatIf {
     pub tab: Tab,
-    pub rule_change: RuleChange,
+    pub proposal: Proposal,
     pub guess: Option<Impact>,
     pub finding: Option<Finding>,
     /// Whether the search has ended by itself, rather than being cancelled.
@@ -123,10 +123,10 @@ impl WhatIf {
     pub fn change_parameters(&self) -> Parameters {
         let is_verdict_requested = self.is_search_complete || matches!(self.activity, WorkerActivity::Searching(_));
         let has_verdict = self.finding.is_some() && is_verdict_requested;
-        if self.tab != Tab::Rule || (self.rule_change == RuleChange::default() && !has_verdict) {
+        if self.tab != Tab::Rule || (self.proposal == Proposal::default() && !has_verdict) {
             return Parameters::default();
         }
-        let mut parameters = self.rule_change.to_parameters();
+        let mut parameters = self.proposal.to_parameters();
         parameters.set("verdict", has_verdict.then_some(""));
         parameters
     }

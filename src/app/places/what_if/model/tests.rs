@@ -1,10 +1,10 @@
 use super::form::{ExperimentForm, SettingRow};
-use super::rule_change::RuleChange;
+use super::proposal::Proposal;
 use crate::app::common::model::worker::{self, Job, Task};
 use crate::app::places::what_if::view::wording::error;
 use crate::app::shell::model::worker::work::run_task;
 use crate::experiment::{Measure, Preset, Report, Study, ranked};
-use crate::raft::{Family, Impact, ProtocolSettings, QUORUM, Quorum, Variant};
+use crate::raft::{Family, Impact, ProtocolSettings, Quorum, RuleChange, Variant};
 use crate::report::counterexample::stored_counterexample;
 use crate::report::why::text::rule_change_argument;
 use crate::scenario::Run;
@@ -16,7 +16,7 @@ fn a_prediction_ends_with_a_counterexample_or_with_the_amount_searched() {
     let last_report = |variant: Variant| {
         let job = Job::Predict { name: variant.name().to_owned(), nodes: 5, quorum: [1, 1] };
         let mut last = None;
-        run_task(&Task::new(&Run::of(Family::PAPER), job), &mut |report| last = Some(report)).expect("a valid task");
+        run_task(&Task::new(&Run::of(Family::Classic), job), &mut |report| last = Some(report)).expect("a valid task");
         last
     };
     for (variant, property) in [
@@ -42,12 +42,12 @@ fn the_verdict_on_every_pair_of_quorum_sizes_agrees_with_theory() {
     for nodes in sample(3..=5) {
         for (election, commit) in (1..=nodes).flat_map(|election| (1..=nodes).map(move |commit| (election, commit))) {
             let is_safe = 2 * election > nodes && election + commit > nodes;
-            let rule_change = RuleChange { name: QUORUM, nodes, quorum: Quorum::new(election, commit) };
-            let (mut search, limit) = rule_change.search(Family::PAPER).expect("valid sizes");
+            let proposal = Proposal { change: RuleChange::Quorum, nodes, quorum: Quorum::new(election, commit) };
+            let (mut search, limit) = proposal.search(Family::Classic).expect("valid sizes");
             let found = search.search(if is_safe { 100_000 } else { limit });
             let shrunk = found.clone().filter(|_| election == 2).map(|run| run.shrunk().run.replicas);
-            assert!(shrunk.is_none_or(|it| it == nodes), "{rule_change:?}");
-            assert_eq!((rule_change.impact() == Impact::Safe, found.is_none()), (is_safe, is_safe), "{rule_change:?}");
+            assert!(shrunk.is_none_or(|it| it == nodes), "{proposal:?}");
+            assert_eq!((proposal.impact() == Impact::Safe, found.is_none()), (is_safe, is_safe), "{proposal:?}");
         }
     }
 }
@@ -56,9 +56,9 @@ fn the_verdict_on_every_pair_of_quorum_sizes_agrees_with_theory() {
 fn each_slower_variant_shows_its_harm_in_its_experiment() {
     for variant in Variant::ALL.iter().filter(|variant| matches!(variant.impact(), Impact::Slower | Impact::NoProgress))
     {
-        let (mut design, measure) = RuleChange { name: variant.name(), ..RuleChange::default() }.cost_experiment();
+        let (mut design, measure) = Proposal { change: (*variant).into(), ..Proposal::default() }.cost_experiment();
         design.trials = if matches!(measure, Measure::Terms) { 1_000 } else { 200 };
-        let mut report = Report::new(Study::of(&Run::of(Family::PAPER), design).unwrap());
+        let mut report = Report::new(Study::of(&Run::of(Family::Classic), design).unwrap());
         assert_eq!(report.advance(u64::MAX), Ok(true));
         let mean = |(_, trials)| {
             let all = ranked(trials, measure);
@@ -93,16 +93,15 @@ fn the_form_reads_ranges_as_people_type_them_and_names_a_bad_field() {
 #[test]
 fn every_listed_change_has_a_counterexample_that_can_be_shrunk_if_it_is_unsafe_and_an_argument() {
     for family in Family::ALL {
-        for name in ProtocolSettings::possible_changes(family) {
-            let (rule_change, found) =
-                (RuleChange { name, ..RuleChange::default() }, stored_counterexample(family, name));
-            assert_eq!(found.is_some(), rule_change.impact() == Impact::Unsafe, "{family:?} {name}");
+        for change in ProtocolSettings::possible_changes(family) {
+            let (proposal, found) = (Proposal { change, ..Proposal::default() }, stored_counterexample(family, change));
+            assert_eq!(found.is_some(), proposal.impact() == Impact::Unsafe, "{family:?} {change:?}");
             if let Some(found) = found {
                 let session = Session::from_run(found.shrunk().run).unwrap();
                 assert_eq!((session.base().protocol.family(), session.sim().violations().is_empty()), (family, false));
-                assert!(session.base().protocol.changes().contains(&name), "{family:?} {name}");
+                assert!(session.base().protocol.has(change), "{family:?} {change:?}");
             }
-            assert!(rule_change_argument(name).contains(' '), "{name}");
+            assert!(rule_change_argument(change).contains(' '), "{change:?}");
         }
     }
 }
@@ -112,9 +111,9 @@ fn every_listed_change_has_a_counterexample_that_can_be_shrunk_if_it_is_unsafe_a
 fn commit_if_on_all_is_unsafe_because_a_joining_node_can_win_without_a_committed_entry() {
     let link = "1.AAEDAQIGAQQQAQ4ABAsCBQkFEQEaATQBPAEJyv5nwM8kAPynWgD8_J4CAJiTgwIACQwBAAEBFwECAQQcAQABBBcBAQIMAgACARcBAQQMBAADAQACABgAAAAJO5V5x9r6xJVXCN8BAK7f2wcBw5z7Qw3Qecrg";
     let session = Session::from_run(Run::from_link(link).unwrap().unwrap()).unwrap();
-    assert_eq!(session.base().protocol.changes(), [Variant::CommitIfOnAll.name()]);
+    assert_eq!(session.base().protocol.changes(), [Variant::CommitIfOnAll.into()]);
     assert!(!session.sim().violations().is_empty());
-    assert_eq!(RuleChange { name: Variant::CommitIfOnAll.name(), ..RuleChange::default() }.impact(), Impact::Unsafe);
+    assert_eq!(Proposal { change: Variant::CommitIfOnAll.into(), ..Proposal::default() }.impact(), Impact::Unsafe);
 }
 
 #[test]
@@ -134,7 +133,7 @@ fn the_form_reads_numbers_as_typed_and_names_its_own_fields() {
     assert_eq!(trials, [None, None, None, Some(2_500), Some(2_500)]);
     for (field, name) in [(0, "Nodes"), (1, "Election timeout (ms)"), (2, "Latency (ms)"), (4, "Quorum: elect/commit")]
     {
-        let said = error(&Study::of(&Run::of(Family::PAPER), design("1", field, "0").unwrap()).unwrap_err());
+        let said = error(&Study::of(&Run::of(Family::Classic), design("1", field, "0").unwrap()).unwrap_err());
         assert!(said.starts_with(&format!("Setting 1, {name}: ")), "{said}");
     }
 }

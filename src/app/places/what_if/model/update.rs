@@ -5,7 +5,7 @@
 //! many simulated *trials*. `environment.send_worker_task` posts a task to the worker.
 
 use super::form::ExperimentForm;
-use super::rule_change::RuleChange;
+use super::proposal::Proposal;
 use super::state::{Experiment, Finding, Tab, WhatIf, WhatIfMsg, WorkerActivity};
 use crate::app::common::model::environment::PageEnvironment;
 use crate::app::common::model::route::Screen;
@@ -82,10 +82,10 @@ impl WhatIf {
         self.results.take_if(|results| matches!(**results, (Experiment { tab: Tab::Rule, .. }, _)));
     }
 
-    fn choose_change(&mut self, rule_change: RuleChange, environment: &mut dyn PageEnvironment) {
+    fn choose_change(&mut self, proposal: Proposal, environment: &mut dyn PageEnvironment) {
         self.cancel_task(environment);
 
-        (self.rule_change, self.guess, self.finding) = (rule_change, None, None);
+        (self.proposal, self.guess, self.finding) = (proposal, None, None);
         self.clear_comparison();
         self.tab = Tab::Rule;
     }
@@ -97,21 +97,21 @@ impl WhatIf {
         mut cluster: Run,
         environment: &mut dyn PageEnvironment,
     ) -> Result<Option<Effect>, InputError> {
-        let rule_change = self.rule_change;
+        let proposal = self.proposal;
         match msg {
             WhatIfMsg::Show(tab) => self.tab = tab,
             WhatIfMsg::ShowAllFields(shows_all) => self.shows_all_fields = shows_all,
-            WhatIfMsg::Choose(rule_change) => self.choose_change(rule_change, environment),
+            WhatIfMsg::Choose(proposal) => self.choose_change(proposal, environment),
             WhatIfMsg::Guess(impact) => self.guess = Some(impact),
             WhatIfMsg::FindCounterexample => {
                 // This only checks that the search is valid. The worker builds its own.
-                rule_change.search(run.protocol.family())?;
+                proposal.search(run.protocol.family())?;
                 (self.finding, self.is_search_complete) =
                     (Some(Finding::Nothing { event_count: 0, run_count: 0 }), false);
                 self.clear_comparison();
                 let (name, quorum) =
-                    (rule_change.name.to_owned(), [rule_change.quorum.election, rule_change.quorum.commit]);
-                let task = Task::new(&cluster, Job::Predict { name, nodes: rule_change.nodes, quorum });
+                    (proposal.change.name().to_owned(), [proposal.quorum.election, proposal.quorum.commit]);
+                let task = Task::new(&cluster, Job::Predict { name, nodes: proposal.nodes, quorum });
                 self.send_task(&task, WorkerActivity::Searching(run.protocol.family()), environment);
             }
             WhatIfMsg::Start { keeps_changes } => {
@@ -119,7 +119,7 @@ impl WhatIf {
                 if keeps_changes {
                     cluster = with_changes_of(run, cluster);
                 }
-                return Ok(Some(Effect::Begin(Box::new(rule_change.apply(&cluster)?))));
+                return Ok(Some(Effect::Begin(Box::new(proposal.apply(&cluster)?))));
             }
             WhatIfMsg::StartUnchanged => {
                 cluster.protocol.clear_changes();
@@ -188,11 +188,11 @@ impl WhatIf {
 
     /// Starts the experiment that shows what the selected change costs, after the search has found no counterexample.
     fn compare_with_standard(&mut self, current_family: Family, environment: &mut dyn PageEnvironment) {
-        if !self.rule_change.has_cost_experiment() {
+        if !self.proposal.has_cost_experiment() {
             return;
         }
-        let (design, measure) = self.rule_change.cost_experiment();
-        let base_run = Run::of(self.rule_change.family(current_family));
+        let (design, measure) = self.proposal.cost_experiment();
+        let base_run = Run::of(self.proposal.family(current_family));
         // An experiment belongs to the tab that is selected when it starts, and the user may have moved to another.
         let selected_tab = std::mem::replace(&mut self.tab, Tab::Rule);
         self.error = self.run_experiment(&base_run, design, environment).err().as_ref().map(error);

@@ -1,41 +1,33 @@
-//! Renders the rule [changes](crate::app::places::what_if::model::rule_change::RuleChange) of *What if?* as selectable
+//! Renders the rule [changes](RuleChange) of *What if?* as selectable
 //! cards, grouped by topic.
 
 use crate::app::common::ui::button::{Button, ButtonKind};
 use crate::app::places::what_if::model::catalogue::changes_by_topic;
 use crate::label;
-use crate::raft::{Family, QUORUM};
+use crate::raft::{Family, RuleChange};
 use crate::report::wording;
 use yew::prelude::*;
 
 /// The number of cards that a group shows until it is unfolded.
 const UNFOLDED_CARDS: usize = 3;
 
-pub fn title(change_name: &str) -> String {
-    if change_name == QUORUM { label!("what-if-quorum") } else { wording::rule_change_name(change_name) }
-}
-
-pub fn cards(family: Family, chosen_name: &str, on_choose: &Callback<&'static str>) -> Html {
-    let card = |&change_name: &&'static str| {
+pub fn cards(family: Family, chosen: RuleChange, on_choose: &Callback<RuleChange>) -> Html {
+    let card = |&change: &RuleChange| {
         html! {
-            <Button
-                kind={ButtonKind::Card}
-                pressed={change_name == chosen_name}
-                onclick={on_choose.reform(move |_| change_name)}
-            >
-                { title(change_name) }
+            <Button kind={ButtonKind::Card} pressed={change == chosen} onclick={on_choose.reform(move |_| change)}>
+                { wording::rule_change_name(change) }
             </Button>
         }
     };
-    let topic_section = |(topic, change_names): (&str, Vec<&'static str>)| {
-        let (visible_names, folded_names) = change_names.split_at(change_names.len().min(UNFOLDED_CARDS));
+    let topic_section = |(topic, changes): (&str, Vec<RuleChange>)| {
+        let (visible_changes, folded_changes) = changes.split_at(changes.len().min(UNFOLDED_CARDS));
         html! {
             <section>
                 <h2>{ label!(&format!("topic-{topic}")) }</h2>
-                { for visible_names.iter().map(card) }
-                if !folded_names.is_empty() {
-                    <Folded count={folded_names.len()} has_chosen={folded_names.contains(&chosen_name)}>
-                        { for folded_names.iter().map(card) }
+                { for visible_changes.iter().map(card) }
+                if !folded_changes.is_empty() {
+                    <Folded count={folded_changes.len()} has_chosen={folded_changes.contains(&chosen)}>
+                        { for folded_changes.iter().map(card) }
                     </Folded>
                 }
             </section>

@@ -81,7 +81,7 @@ fn setting_fields(
     let family = row.protocol.or(placeholders.protocol).map_or(current_family, Family::from);
     let rule_changes = ProtocolSettings::possible_changes(family)
         .into_iter()
-        .map(|name| (name.to_owned(), rule_change_name(name)))
+        .map(|change| (change.name().to_owned(), rule_change_name(change)))
         .collect();
     let pre_vote_choices = vec![(true, label!("page-on")), (false, label!("page-off"))];
     // Each protocol has its own rule changes, so selecting a protocol clears the change.

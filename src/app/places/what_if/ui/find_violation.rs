@@ -73,10 +73,10 @@ pub fn panel(
         options;
     let possible_changes = ProtocolSettings::possible_changes(family);
     let change_names: Vec<String> = std::iter::once(label!("search-none"))
-        .chain(possible_changes.iter().map(|rule| rule_change_name(rule)))
+        .chain(possible_changes.iter().map(|&change| rule_change_name(change)))
         .collect();
     let selected_change = rule_change
-        .and_then(|name| possible_changes.iter().position(|rule| *rule == name))
+        .and_then(|selected| possible_changes.iter().position(|&change| change == selected))
         .map_or(0, |index| index + 1);
     let on_options = on_search.reform(FindViolationMsg::SetOptions);
     let on_condition = on_options.reform(move |condition_index| SearchOptions { condition_index, ..options });

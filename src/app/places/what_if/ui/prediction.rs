@@ -1,23 +1,24 @@
 //! Renders *Change a rule*, the first tab of *What if?*. The user chooses a
-//! [change](crate::app::places::what_if::model::rule_change::RuleChange) to the protocol and guesses its impact. The
+//! [change](crate::app::places::what_if::model::proposal::Proposal) to the protocol and guesses its impact. The
 //! verdict then comes with a counterexample, or with an argument and an experiment.
 
-use super::cards::{cards, title};
+use super::cards::cards;
 use super::counterexample::Evidence;
 use super::results::experiment_outcome;
 use crate::app::common::ui::button::{Button, ButtonKind, ButtonSize};
 use crate::app::common::ui::controls::{self, segmented_control};
 use crate::app::common::ui::select::Select;
 use crate::app::panels::rules::view::wording as rule_wording;
-use crate::app::places::what_if::model::rule_change::{NODES_MAX, RuleChange};
+use crate::app::places::what_if::model::proposal::{NODES_MAX, Proposal};
 use crate::app::places::what_if::model::state::{Finding, Tab, WhatIf, WhatIfMsg, WorkerActivity};
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::ui::PanelContext;
 use crate::label;
-use crate::raft::{Impact, QUORUM, Quorum};
+use crate::raft::{Impact, Quorum, RuleChange};
 use crate::report::counterexample::counterexample_link;
 use crate::report::why::text::rule_change_argument;
 use crate::report::wording::language;
+use crate::report::wording::rule_change_name;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -31,17 +32,17 @@ fn impact_name(impact: Impact) -> String {
 }
 
 /// Three drop-down lists: the size of the cluster (index 0), and the two quorum sizes, which cannot exceed it.
-fn quorum_fields(rule_change: RuleChange, send: &Callback<WhatIfMsg>) -> Html {
-    let sizes = [rule_change.nodes, rule_change.quorum.election, rule_change.quorum.commit];
+fn quorum_fields(proposal: Proposal, send: &Callback<WhatIfMsg>) -> Html {
+    let sizes = [proposal.nodes, proposal.quorum.election, proposal.quorum.commit];
     let size_field = |(index, caption): (usize, String)| {
-        let size_max = if index == 0 { NODES_MAX } else { rule_change.nodes };
+        let size_max = if index == 0 { NODES_MAX } else { proposal.nodes };
         let options: Rc<[String]> = (1..=size_max).map(|size| size.to_string()).collect();
         let on_change = send.reform(move |selected: usize| {
             let mut sizes = sizes;
             sizes[index] = u8::try_from(selected + 1).unwrap_or(1);
             let [nodes, election, commit] = sizes;
             let quorum = Quorum::new(election.min(nodes), commit.min(nodes));
-            WhatIfMsg::Choose(RuleChange { nodes, quorum, ..rule_change })
+            WhatIfMsg::Choose(Proposal { nodes, quorum, ..proposal })
         });
         html! {
             <label class="field">
@@ -54,14 +55,14 @@ fn quorum_fields(rule_change: RuleChange, send: &Callback<WhatIfMsg>) -> Html {
     html! { <div class="fields">{ for names.into_iter().enumerate().map(size_field) }</div> }
 }
 
-fn safety_argument(rule_change: RuleChange) -> String {
-    let RuleChange { nodes, quorum, name } = rule_change;
-    if name == QUORUM {
+fn safety_argument(proposal: Proposal) -> String {
+    let Proposal { nodes, quorum, change } = proposal;
+    if change == RuleChange::Quorum {
         let message_id =
             if quorum.intersects(nodes) { "what-if-quorums-intersect" } else { "what-if-quorums-disjoint" };
         label!(message_id, nodes = nodes, election = quorum.election, commit = quorum.commit)
     } else {
-        rule_change_argument(name)
+        rule_change_argument(change)
     }
 }
 
@@ -105,8 +106,8 @@ fn verdict(what_if: &WhatIf) -> Html {
         Some(Finding::Nothing { event_count: events, run_count: runs }) => html! {
             <>
                 if what_if.is_search_complete {
-                    { heading(what_if.rule_change.impact()) }
-                    <p class="says">{ safety_argument(what_if.rule_change) }</p>
+                    { heading(what_if.proposal.impact()) }
+                    <p class="says">{ safety_argument(what_if.proposal) }</p>
                 }
                 <p
                     class="note"
@@ -122,12 +123,12 @@ fn verdict(what_if: &WhatIf) -> Html {
 /// The counterexample, if there is one, and the buttons that open a run with the change.
 fn evidence(what_if: &WhatIf, context: &PanelContext<'_>, send: &Callback<WhatIfMsg>) -> Option<Html> {
     let finding = what_if.finding.as_ref().filter(|_| !matches!(what_if.activity, WorkerActivity::Searching(_)))?;
-    let (rule_change, protocol) = (what_if.rule_change, &context.session.base().protocol);
+    let (proposal, protocol) = (what_if.proposal, &context.session.base().protocol);
     let link = match finding {
         Finding::Counterexample(counterexample) => counterexample.link.as_str(),
         // A rule that can be disabled safely has a stored run that shows the cost.
-        Finding::Nothing { .. } if rule_change.variant().is_none() => {
-            counterexample_link(rule_change.family(protocol.family()), rule_change.name)
+        Finding::Nothing { .. } if proposal.variant().is_none() => {
+            counterexample_link(proposal.family(protocol.family()), proposal.change)
         }
         Finding::Nothing { .. } => "",
     };
@@ -155,10 +156,10 @@ fn evidence(what_if: &WhatIf, context: &PanelContext<'_>, send: &Callback<WhatIf
 }
 
 pub fn tab(what_if: &WhatIf, context: &PanelContext<'_>, send: &Callback<WhatIfMsg>) -> Html {
-    let (rule_change, protocol) = (what_if.rule_change, &context.session.base().protocol);
+    let (proposal, protocol) = (what_if.proposal, &context.session.base().protocol);
     let guess_options = [Impact::Safe, Impact::Slower, Impact::NoProgress, Impact::Unsafe]
         .map(|impact| (impact_name(impact), what_if.guess == Some(impact), WhatIfMsg::Guess(impact)));
-    let on_choose = send.reform(move |name| WhatIfMsg::Choose(RuleChange { name, ..rule_change }));
+    let on_choose = send.reform(move |change| WhatIfMsg::Choose(Proposal { change, ..proposal }));
     let has_verdict =
         what_if.finding.is_some() && what_if.is_search_complete && what_if.activity == WorkerActivity::Idle;
     let (caption, msg) = match what_if.activity {
@@ -167,23 +168,22 @@ pub fn tab(what_if: &WhatIf, context: &PanelContext<'_>, send: &Callback<WhatIfM
     };
     html! {
         <div class="columns">
-            { cards(protocol.family(), rule_change.name, &on_choose) }
+            { cards(protocol.family(), proposal.change, &on_choose) }
             <section class="card prediction" aria-labelledby="change">
-                <h2 id="change" tabindex="-1">{ title(rule_change.name) }</h2>
-                if rule_change.name == QUORUM {
-                    { quorum_fields(rule_change, send) }
-                } else if let Some(variant) = rule_change.variant() {
+                <h2 id="change" tabindex="-1">{ rule_change_name(proposal.change) }</h2>
+                if proposal.is_about_quorum() {
+                    { quorum_fields(proposal, send) }
+                } else if let Some(variant) = proposal.variant() {
                     <dl class="comparison">
                         <dt>{ label!("what-if-standard-rule") }</dt>
                         <dd>{ rule_wording(variant.standard_rule()) }</dd>
                         <dt>{ label!("rules-changed") }</dt>
                         <dd>{ rule_wording(variant.rule()) }</dd>
                     </dl>
-                } else {
-                    // The change disables a rule, whose text `language().switch` returns.
+                } else if let RuleChange::Disabled(rule) = proposal.change {
                     <dl class="comparison">
                         <dt>{ label!("what-if-standard-rule") }</dt>
-                        <dd>{ language().rule_label(rule_change.name) }</dd>
+                        <dd>{ language().rule_label(rule) }</dd>
                     </dl>
                 }
                 if !has_verdict {
@@ -197,12 +197,7 @@ pub fn tab(what_if: &WhatIf, context: &PanelContext<'_>, send: &Callback<WhatIfM
                         </Button>
                     </p>
                 }
-                <div
-                    class="finding-line"
-                    data-announce="true"
-                >
-                    { verdict(what_if) }
-                </div>
+                <div class="finding-line" data-announce="true">{ verdict(what_if) }</div>
                 { experiment_outcome(what_if, Tab::Rule, send) }
                 { evidence(what_if, context, send) }
                 if !protocol.changes().is_empty() {

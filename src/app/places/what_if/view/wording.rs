@@ -3,6 +3,7 @@
 use crate::app::common::view::refusals::refusal;
 use crate::experiment::{Measure, Preset, PublishedResult, Setting, Share, SweptParameter};
 use crate::label;
+use crate::raft::RuleChange;
 use crate::report::wording::{self, language};
 use crate::scenario::v1::ProtocolName;
 use crate::scenario::{InputError, Run};
@@ -104,7 +105,7 @@ pub fn setting(setting: &Setting) -> String {
         setting
             .pre_vote
             .map(|is_on| if is_on { label!("experiment-pre-vote") } else { label!("experiment-no-pre-vote") }),
-        setting.change.as_deref().map(wording::rule_change_name),
+        setting.change.as_deref().and_then(RuleChange::named).map(wording::rule_change_name),
         setting.quorum.map(|sizes| wording::quorum_change_name(sizes.election, sizes.commit)),
     ];
     let list = value_labels.into_iter().flatten().reduce(|list, next| label!("change-list", list = list, next = next));

@@ -16,7 +16,7 @@ use crate::app::panels::documents::model::state::EditorKind as DocumentKind;
 use crate::app::panels::protocol_view::model::url::ignored_parameters;
 use crate::app::places::assignments::model::pages::AssignmentPage;
 use crate::app::places::practice::model::Request;
-use crate::app::places::what_if::model::rule_change::RuleChange;
+use crate::app::places::what_if::model::proposal::Proposal;
 use crate::app::places::what_if::model::state::WhatIfMsg;
 use crate::app::shell::model::lessons::resume_goal;
 use crate::app::shell::model::message::PageMsg;
@@ -295,10 +295,10 @@ impl App {
         }
     }
 
-    /// Selects the [`RuleChange`] in a URL, or reports that its parameters are invalid.
+    /// Selects the [`Proposal`] in a URL, or reports that its parameters are invalid.
     fn show_rule_change(&mut self, change_parameters: &Parameters) {
-        let Some(rule_change) =
-            RuleChange::from_parameters(change_parameters, self.page.cluster_for_new_run().protocol.family())
+        let Some(proposal) =
+            Proposal::from_parameters(change_parameters, self.page.cluster_for_new_run().protocol.family())
         else {
             let parameter_texts =
                 ["change", "quorum"].map(|name| Some(format!("{name}={}", change_parameters.get(name)?)));
@@ -307,7 +307,7 @@ impl App {
                 (!parameter_list.is_empty()).then_some(Notice::Failed(Failure::IgnoredParameters(parameter_list)));
             return;
         };
-        self.send_to_page(PageMsg::WhatIf(WhatIfMsg::Choose(rule_change)));
+        self.send_to_page(PageMsg::WhatIf(WhatIfMsg::Choose(proposal)));
         if change_parameters.get("verdict").is_some() {
             self.send_to_page(PageMsg::WhatIf(WhatIfMsg::FindCounterexample));
         }

@@ -56,14 +56,13 @@ pub struct RunSource<'a> {
     pub run_generation: u64,
 }
 
-/// Names the options that are not the protocol's usual ones. KRaft counts them as rules, so their names replace the notice
-/// of changed rules, unless there are others.
+/// Names the options that are not the protocol's usual ones, below the notice of changed rules if there is one.
 fn name_options(scene: &mut Scene, session: &Session) {
     let protocol = &session.base().protocol;
-    let has_other_changes = protocol.changes().iter().any(|rule| !["pre_vote", "check_quorum"].contains(rule));
-    let Some(names) = changed_options(session.base(), has_other_changes) else { return };
+    let has_changed_rules = !protocol.changes().is_empty();
+    let Some(names) = changed_options(session.base(), has_changed_rules) else { return };
     scene.changed_rules_notice =
-        if has_other_changes { format!("{}\n{names}", scene.changed_rules_notice) } else { names };
+        if has_changed_rules { format!("{}\n{names}", scene.changed_rules_notice) } else { names };
 }
 
 impl RunSource<'_> {
@@ -190,9 +189,7 @@ impl Source for RunSource<'_> {
     fn hidden_message_count(&self) -> usize {
         let flights = self.context.session.into_iter().flat_map(|session| session.sim().flights());
         flights
-            .filter(|(_, flight)| {
-                self.context.view_state.hidden_traffic.has(flight.message.summary().traffic() as usize)
-            })
+            .filter(|(_, flight)| self.context.view_state.hidden_traffic.has(flight.message.summary().traffic()))
             .count()
     }
 

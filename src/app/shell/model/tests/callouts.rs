@@ -45,7 +45,7 @@ impl Visit {
 
 #[test]
 fn playback_pauses_for_a_win_and_a_commit_but_not_for_routine_events() {
-    for family in [Family::PAPER, Family::PAPER.other()] {
+    for family in [Family::Classic, Family::Classic.other()] {
         let mut visit = Visit::new(&Run::of(family).to_link());
         visit.send(PLAY);
         let callouts = visit.watch_callouts(40);

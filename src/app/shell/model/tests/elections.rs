@@ -135,7 +135,7 @@ fn a_tie_divides_the_votes_evenly_and_resolves_soon() {
 
 #[test]
 fn a_tie_that_could_not_resolve_is_refused_and_changes_nothing() {
-    let mut visit = sandbox(Family::PAPER, 5, 1, false);
+    let mut visit = sandbox(Family::Classic, 5, 1, false);
     for node in [0, 1] {
         visit.send(Effect::Toolbar(ToolbarMsg::Use(NodeTool::Crash)));
         visit.send(Effect::Toolbar(ToolbarMsg::Pick(ReplicaId(node))));
@@ -177,7 +177,7 @@ fn each_granted_vote_has_a_step_of_its_own() {
 
 #[test]
 fn the_table_of_the_sandbox_keeps_its_width_as_the_logs_grow() {
-    let mut visit = sandbox(Family::PAPER, 5, 1, true);
+    let mut visit = sandbox(Family::Classic, 5, 1, true);
     let empty = visit.page.table_plan.width;
     for _ in 0..8 {
         visit.send(Effect::Toolbar(ToolbarMsg::Use(NodeTool::Write)));

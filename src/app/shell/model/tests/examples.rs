@@ -10,7 +10,7 @@ use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::model::places::Place;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::view_state::Overlay;
-use crate::raft::Family;
+use crate::raft::{Family, Rule, Variant};
 use crate::report::counterexample::counterexample_link;
 use crate::scenario::Run;
 
@@ -22,11 +22,11 @@ fn shape_of(run: &Run) -> Shape {
 }
 
 fn own_cluster() -> Run {
-    usual_sandbox(Family::PAPER).resized(7)
+    usual_sandbox(Family::Classic).resized(7)
 }
 
 fn counterexample() -> &'static str {
-    counterexample_link(Family::PAPER, "one_vote")
+    counterexample_link(Family::Classic, Rule::OneVote.into())
 }
 
 fn at_counterexample() -> BrowserTab {
@@ -57,7 +57,7 @@ fn after_a_counterexample_experiments_and_searches_use_the_users_own_cluster() {
     tab.crash(1);
     tab.reload();
     assert_eq!(shape_of_experiment(&mut tab.beside("?view=simple")), shape_of(&own_cluster()));
-    tab.send(Effect::OpenExample(counterexample_link(Family::PAPER, "volatile_vote").into()));
+    tab.send(Effect::OpenExample(counterexample_link(Family::Classic, Variant::VolatileVote.into()).into()));
     assert_eq!(shape_of_experiment(&mut tab), shape_of(&own_cluster()));
 }
 
@@ -67,7 +67,7 @@ fn after_a_counterexample_a_new_run_has_the_users_own_cluster() {
         vec![PageMsg::WhatIf(WhatIfMsg::StartUnchanged)],
         vec![PageMsg::WhatIf(WhatIfMsg::Start { keeps_changes: true })],
         vec![Effect::Show(Overlay::NewCluster).into(), PageMsg::NewCluster(NewClusterMsg::Start)],
-        vec![PageMsg::SwitchProtocol(Family::KAFKA)],
+        vec![PageMsg::SwitchProtocol(Family::KRaft)],
     ];
     for presses in ways {
         let mut tab = at_counterexample();
@@ -80,14 +80,18 @@ fn after_a_counterexample_a_new_run_has_the_users_own_cluster() {
 #[test]
 fn a_lesson_and_its_counterexample_leave_the_usual_cluster() {
     for url in [format!("#{}", counterexample()), "?lesson=two-leaders".to_owned()] {
-        assert_eq!(shape_of_experiment(&mut BrowserTab::open(&url)), shape_of(&usual_sandbox(Family::PAPER)), "{url}");
+        assert_eq!(
+            shape_of_experiment(&mut BrowserTab::open(&url)),
+            shape_of(&usual_sandbox(Family::Classic)),
+            "{url}"
+        );
     }
 }
 
 #[test]
 fn the_cluster_of_any_other_link_applies() {
     let mut tab = at_counterexample();
-    let linked_run = Run::of(Family::PAPER).resized(4);
+    let linked_run = Run::of(Family::Classic).resized(4);
     tab.follow(&format!("#{}", linked_run.to_link()));
     assert_eq!(shape_of_experiment(&mut tab), shape_of(&linked_run));
 }

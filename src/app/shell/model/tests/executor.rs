@@ -31,7 +31,7 @@ fn executor_tab(family: Family) -> BrowserTab {
 #[test]
 fn one_button_elects_a_node_and_back_and_a_link_return_to_each_press() {
     for node in (0..5).map(ReplicaId) {
-        let mut tab = executor_tab(Family::PAPER.other());
+        let mut tab = executor_tab(Family::Classic.other());
         assert!(!tab.page().protocol_view.fills_stage());
         let event = tab.page().session().unwrap().sim().campaign(node).unwrap();
         tab.send(Effect::perform([Command::RunNow { event }]));
@@ -55,7 +55,7 @@ fn one_button_elects_a_node_and_back_and_a_link_return_to_each_press() {
 
 #[test]
 fn the_list_stays_with_the_selected_node_until_another_is_chosen() {
-    let mut tab = executor_tab(Family::PAPER);
+    let mut tab = executor_tab(Family::Classic);
     tab.send(Effect::View(ViewMsg::Select(Some(Selected::Node(ReplicaId(2))))));
     assert_eq!(tab.page().protocol_view.task_node, Some(ReplicaId(2)));
     tab.send(Effect::ShowTasks(ReplicaId(3)));
@@ -70,14 +70,14 @@ fn if_no_task_can_come_the_run_stays_and_the_page_says_why() {
     let replica = ReplicaId(0);
     let mut groups = Groups::default();
     groups.put(replica, 1);
-    let queue = executor_tab(Family::PAPER).page().session().unwrap().sim().raft_client(replica).unwrap().queue();
+    let queue = executor_tab(Family::Classic).page().session().unwrap().sim().raft_client(replica).unwrap().queue();
     let cancellations = queue.iter().map(|&(_, task, _)| Command::Cancel { replica, number: task.try_into().unwrap() });
     for (commands, reason) in [
         (vec![Command::Crash { replica, keep_unflushed: false }], "is down"),
         (vec![Command::Pause { replica }], "is paused"),
         (cancellations.chain([Command::Partition { groups }]).collect(), "its queue is empty"),
     ] {
-        let mut tab = executor_tab(Family::PAPER);
+        let mut tab = executor_tab(Family::Classic);
         tab.send(Effect::perform(commands));
         let start = moment(&tab);
         tab.send(Effect::RunNextTask(replica));
@@ -114,7 +114,7 @@ fn the_list_of_tasks_replaces_the_speech_bubble() {
 
 #[test]
 fn tasks_always_replace_the_table_and_the_sequence_diagram_does_so_in_a_low_window() {
-    let mut tab = executor_tab(Family::PAPER);
+    let mut tab = executor_tab(Family::Classic);
     let has_table = |tab: &BrowserTab, height| tab.page().source().arrangement((85.0, height)).shows(Pane::State);
     assert!(!has_table(&tab, 60.0));
     tab.send(Effect::Protocol(ProtocolMsg::Show(Pane::Sequence)));
@@ -124,7 +124,7 @@ fn tasks_always_replace_the_table_and_the_sequence_diagram_does_so_in_a_low_wind
 
 #[test]
 fn the_line_beside_the_executor_describes_only_the_task_that_has_just_run() {
-    let mut tab = executor_tab(Family::KAFKA);
+    let mut tab = executor_tab(Family::KRaft);
     let node = ReplicaId(0);
     let event = tab.page().session().unwrap().sim().campaign(node).unwrap();
     tab.send(Effect::perform([Command::RunNow { event }]));
@@ -141,7 +141,7 @@ fn the_line_beside_the_executor_describes_only_the_task_that_has_just_run() {
 #[test]
 fn the_address_keeps_the_node_whose_tasks_are_listed() {
     for node in (0..5).map(ReplicaId) {
-        let mut tab = executor_tab(Family::PAPER.other());
+        let mut tab = executor_tab(Family::Classic.other());
         let event = tab.page().session().unwrap().sim().campaign(ReplicaId(0)).unwrap();
         tab.send(Effect::perform([Command::RunNow { event }]));
         tab.send(Effect::ShowTasks(node));

@@ -67,7 +67,7 @@ fn the_other_protocol_a_state_table_and_a_walkthrough_keep_the_setting() {
 
 #[test]
 fn an_action_and_a_note_are_described_wherever_steps_are() {
-    for (family, entries) in [(Family::PAPER, "2 entries"), (Family::KAFKA, "2 records")] {
+    for (family, entries) in [(Family::Classic, "2 entries"), (Family::KRaft, "2 records")] {
         let mut session = elected(family, 0);
         let time = wording::language().time(session.playhead_us());
         session.act(set_interval(1, 60_000_000)).unwrap();

@@ -53,7 +53,9 @@ fn a_split_vote_after_a_crash_is_explained_by_the_fixed_fetch_timeout() {
 #[test]
 fn the_fetch_timeout_is_blamed_only_in_kraft_and_only_if_it_expired() {
     let mut blamed_count = 0;
-    for (family, is_forced) in [(Family::PAPER.other(), false), (Family::PAPER.other(), true), (Family::PAPER, false)] {
+    for (family, is_forced) in
+        [(Family::Classic.other(), false), (Family::Classic.other(), true), (Family::Classic, false)]
+    {
         for seed in seeds(40) {
             let mut session = settled_run(family, seed);
             let Some((leader, epoch)) = session.leader() else { continue };
@@ -69,7 +71,7 @@ fn the_fetch_timeout_is_blamed_only_in_kraft_and_only_if_it_expired() {
             while session.leader().is_none() && !has_rivals(&session) && session.step() {}
             if reason_at(&session.run().to_link()).contains("fetch timeout is fixed") {
                 assert!(
-                    family == Family::PAPER.other() && !is_forced && has_rivals(&session),
+                    family == Family::Classic.other() && !is_forced && has_rivals(&session),
                     "{family:?}, seed {seed}"
                 );
                 blamed_count += 1;

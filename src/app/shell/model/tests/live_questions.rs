@@ -70,7 +70,7 @@ fn every_frame_of_a_video_asks_the_question() {
 #[test]
 fn the_recap_lists_the_latest_actions_and_wins_and_nothing_of_the_future() {
     for seed in seeds(20) {
-        let (family, word) = if seed % 2 == 0 { (Family::PAPER, "term") } else { (Family::PAPER.other(), "epoch") };
+        let (family, word) = if seed % 2 == 0 { (Family::Classic, "term") } else { (Family::Classic.other(), "epoch") };
         let mut session = Session::from_run(Run::of(family).at_start(seed)).unwrap();
         let mut history = Vec::new();
         for _ in 0..3 {

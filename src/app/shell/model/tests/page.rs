@@ -19,7 +19,7 @@ use crate::app::stage::run::model::view_state::{Overlay, ViewMsg};
 use crate::app::stage::saved_runs::model::current;
 use crate::app::stage::saved_runs::model::current::RunsMsg;
 use crate::lesson::{LessonStart, Stage, StudentResponse};
-use crate::raft::{ReplicaId, ReplicaSet};
+use crate::raft::{ReplicaId, ReplicaSet, Rule};
 use crate::report::narration::summary::narration;
 use crate::report::needs::action_explanations;
 use crate::scenario::{Chapter, Run, link};
@@ -198,7 +198,7 @@ fn a_run_too_large_for_a_link_does_not_replace_the_saved_run() {
 fn a_hunt_finds_the_violation_of_a_disabled_rule_and_explains_each_action() {
     let mut visit = Visit::new("");
     visit.send(Effect::Toggle(Overlay::Screen(Screen::WhatIf)));
-    let wish = SearchOptions { rule_change: Some("one_vote"), ..SearchOptions::default() };
+    let wish = SearchOptions { rule_change: Some(Rule::OneVote.into()), ..SearchOptions::default() };
     visit.send(PageMsg::FindViolation(FindViolationMsg::SetOptions(wish)));
     visit.send(PageMsg::FindViolation(FindViolationMsg::Start(1, 0.0)));
     assert!(visit.page.violation_search.is_running());

@@ -132,7 +132,7 @@ fn the_answer_stops_at_the_win_or_where_the_sender_chose() {
 
 #[test]
 fn a_question_about_an_idle_cluster_or_between_two_tasks_also_ends() {
-    for (family, seek) in [(Family::PAPER, 200), (Family::KAFKA, 3)] {
+    for (family, seek) in [(Family::Classic, 200), (Family::KRaft, 3)] {
         let mut session = Session::from_run(Run::of(family)).unwrap();
         session.seek(seek);
         session.step_task();

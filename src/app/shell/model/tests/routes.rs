@@ -10,7 +10,7 @@ use crate::app::places::assignments::model::state::AssignmentMsg;
 use crate::app::places::check_logs::model::state::{CheckLogsMsg, EXAMPLE};
 use crate::app::places::lessons::model::message::ListMsg;
 use crate::app::places::what_if::model::form::ExperimentForm;
-use crate::app::places::what_if::model::rule_change::RuleChange;
+use crate::app::places::what_if::model::proposal::Proposal;
 use crate::app::places::what_if::model::state::{Tab, WhatIfMsg};
 use crate::app::shell::model::app::AppMsg;
 use crate::app::shell::model::message::PageMsg;
@@ -21,7 +21,7 @@ use crate::app::stage::playback::model::player::PlaybackMsg;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::view_state::Overlay;
 use crate::app::stage::saved_runs::model::current::RunsMsg;
-use crate::raft::{Family, ProtocolSettings, QUORUM, Quorum};
+use crate::raft::{Family, ProtocolSettings, Quorum, RuleChange, Variant};
 use crate::scenario::Run;
 
 const ESCAPE: AppMsg = AppMsg::Key(Key::Shortcut(Shortcut::Escape));
@@ -252,20 +252,21 @@ fn practice_alone_stores_no_run() {
 #[test]
 fn share_and_a_reload_keep_the_changed_rule_and_ask_for_its_verdict_again() {
     for family in Family::ALL {
-        let rule = RuleChange { name: ProtocolSettings::rules(family).pop().unwrap(), ..RuleChange::default() };
-        let variant = RuleChange { name: "longest_log_wins", ..RuleChange::default() };
-        for rule_change in [rule, variant, RuleChange { name: QUORUM, nodes: 7, quorum: Quorum::new(3, 2) }] {
+        let rule =
+            Proposal { change: (*ProtocolSettings::rules(family).last().unwrap()).into(), ..Proposal::default() };
+        let variant = Proposal { change: Variant::LongestLogWins.into(), ..Proposal::default() };
+        for proposal in [rule, variant, Proposal { change: RuleChange::Quorum, nodes: 7, quorum: Quorum::new(3, 2) }] {
             let mut tab = BrowserTab::open(&format!("#{}", Run::of(family).to_link()));
-            tab.send(PageMsg::WhatIf(WhatIfMsg::Choose(rule_change)));
+            tab.send(PageMsg::WhatIf(WhatIfMsg::Choose(proposal)));
             let unanswered = BrowserTab::open(&tab.shared());
             assert_eq!(
-                (unanswered.page().what_if.rule_change, unanswered.storage.worker_task.take()),
-                (rule_change, String::new())
+                (unanswered.page().what_if.proposal, unanswered.storage.worker_task.take()),
+                (proposal, String::new())
             );
 
             tab.send(PageMsg::WhatIf(WhatIfMsg::FindCounterexample));
             let task = tab.storage.worker_task.take();
-            assert!(task.contains(rule_change.name));
+            assert!(task.contains(proposal.change.name()));
             let mut other = BrowserTab::sandbox();
             other.send(AppMsg::LinkPasted(tab.shared()));
             tab.reload();
@@ -276,14 +277,10 @@ fn share_and_a_reload_keep_the_changed_rule_and_ask_for_its_verdict_again() {
 
 #[test]
 fn an_unknown_change_or_impossible_quorum_sizes_in_a_link_are_named() {
-    for query in ["change=none".into(), format!("change={QUORUM}&quorum=3-4-1"), format!("change={QUORUM}&quorum=5-0")]
-    {
+    for query in ["change=none", "change=quorum&quorum=3-4-1", "change=quorum&quorum=5-0"] {
         let tab = BrowserTab::open(&format!("?screen=what-if&{query}&verdict"));
         assert!(format!("{:?}", tab.page().notice).contains(&query.replace('&', ", ")), "{query}");
-        assert_eq!(
-            (tab.page().what_if.rule_change, tab.storage.worker_task.take()),
-            (RuleChange::default(), String::new())
-        );
+        assert_eq!((tab.page().what_if.proposal, tab.storage.worker_task.take()), (Proposal::default(), String::new()));
     }
 }
 

@@ -33,7 +33,7 @@ fn failure(tab: &mut BrowserTab, skip: PlaybackMsg) -> Option<(String, bool)> {
 
 #[test]
 fn a_skip_to_two_leaders_says_that_the_old_leader_resigned_first() {
-    let mut session = settled_run(Family::KAFKA, 7);
+    let mut session = settled_run(Family::KRaft, 7);
     session.seek(0);
     session.search(ELECTION, 0, 1_000);
     session.search(Condition::Idle, 0, 1_000);
@@ -60,13 +60,13 @@ fn waiting_longer_reaches_a_target_just_beyond_the_limit() {
 
 #[test]
 fn a_failed_skip_to_a_rule_keeps_the_recorded_future() {
-    let rule = Family::PAPER
+    let rule = Family::Classic
         .rulebook()
         .iter()
         .flat_map(|(_, rules)| *rules)
         .find(|rule| rule.id == "raft-become-leader")
         .unwrap();
-    let mut tab = open(&settled_run(Family::PAPER, 1));
+    let mut tab = open(&settled_run(Family::Classic, 1));
     tab.send(Effect::Playback(PlaybackMsg::GoToStep(150)));
     let (text, can_wait) = failure(&mut tab, PlaybackMsg::UntilRule(rule)).unwrap();
     assert!(text.contains("remained the leader") && !can_wait, "{text}");
@@ -74,7 +74,7 @@ fn a_failed_skip_to_a_rule_keeps_the_recorded_future() {
 
 #[test]
 fn an_action_during_a_skip_survives_its_failure() {
-    let session = settled_run(Family::PAPER, 1);
+    let session = settled_run(Family::Classic, 1);
     let mut tab = open(&session);
     tab.send(Effect::Playback(PlaybackMsg::Until(Condition::Leaders(2))));
     tab.play(Effect::perform([Command::Crash { replica: ReplicaId(0), keep_unflushed: false }]));
@@ -84,7 +84,7 @@ fn an_action_during_a_skip_survives_its_failure() {
 
 #[test]
 fn periodic_writes_keep_a_cluster_from_becoming_idle() {
-    let mut session = settled_run(Family::PAPER, 1);
+    let mut session = settled_run(Family::Classic, 1);
     session.act(Command::AddClient { options: ClientOptions::default() }).unwrap();
     session.act(Command::SetRate { client: 0, every_us: 500_000 }).unwrap();
     let (text, can_wait) = failure(&mut open(&session), PlaybackMsg::Until(Condition::Idle)).unwrap();

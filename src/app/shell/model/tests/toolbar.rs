@@ -56,7 +56,7 @@ fn elected(family: Family) -> (Visit, ReplicaId) {
 
 #[test]
 fn crash_waits_for_its_target_and_suspends_playback() {
-    let (mut visit, leader) = elected(Family::PAPER);
+    let (mut visit, leader) = elected(Family::Classic);
     visit.send(Effect::Playback(PlaybackMsg::PlayPause));
     visit.press(&[ToolbarMsg::Use(NodeTool::Crash)]);
     assert_eq!(
@@ -74,7 +74,7 @@ fn crash_waits_for_its_target_and_suspends_playback() {
 
 #[test]
 fn a_write_to_the_minority_is_announced_as_lost() {
-    let (mut visit, old) = elected(Family::PAPER);
+    let (mut visit, old) = elected(Family::Classic);
     let (peer, far) = (ReplicaId((old.0 + 1) % 5), ReplicaId((old.0 + 2) % 5));
     visit.press(&[ToolbarMsg::Use(NodeTool::Write)]);
     visit.steps(60);
@@ -159,7 +159,7 @@ fn any_new_cluster_can_grow_to_the_limit() {
 
 #[test]
 fn add_node_keeps_all_branches_and_the_retries_of_a_client() {
-    let (mut visit, _) = elected(Family::PAPER);
+    let (mut visit, _) = elected(Family::Classic);
     visit.commit_write();
     let commit_position = visit.session().position();
     visit.press(&[ToolbarMsg::Use(NodeTool::Crash), ToolbarMsg::Pick(ReplicaId(0))]);
@@ -182,7 +182,7 @@ fn a_refused_addition_gives_its_reason_and_changes_nothing() {
     let cases = [
         (Run::newcomer(), [0, 1, 2].map(crash).concat(), "needs a majority"),
         (Run::newcomer(), partition.to_vec(), "Heal the partition"),
-        (Run::of(Family::PAPER.other()), Vec::new(), "set Quorum type to dynamic"),
+        (Run::of(Family::Classic.other()), Vec::new(), "set Quorum type to dynamic"),
         (Run::newcomer(), Vec::new(), "needs a leader"),
     ];
     for (run, faults, reason) in cases {
@@ -201,7 +201,7 @@ fn a_refused_addition_gives_its_reason_and_changes_nothing() {
 
 #[test]
 fn a_split_vote_can_be_provoked_before_and_after_an_election() {
-    for mut visit in [Visit::new(""), elected(Family::PAPER).0] {
+    for mut visit in [Visit::new(""), elected(Family::Classic).0] {
         visit.press(&[ToolbarMsg::SplitVote]);
         let is_split = |_| {
             visit.steps(1);

@@ -8,7 +8,7 @@ use crate::app::stage::cluster::view::placement::StageArea;
 use crate::app::stage::cluster::view::scene::scene;
 use crate::app::stage::node_table::view::columns::SlotState;
 use crate::app::stage::node_table::view::run::{TableOptions, node_table};
-use crate::raft::{Family, ReplicaId, Verdict};
+use crate::raft::{Family, ReplicaId, Traffic, Verdict};
 use crate::report::costs::{Costs, costs};
 use crate::report::export::lines;
 use crate::report::fields;
@@ -86,7 +86,7 @@ fn hidden_message_types_are_not_drawn() {
     for _ in 0..200 {
         session.step();
         let all = scene(&session);
-        let rest = all.clone().without(TrafficKinds::default().toggled(0));
+        let rest = all.clone().without(TrafficKinds::default().toggled(Traffic::Votes));
         votes += all.flights.len() - rest.flights.len();
         others += rest.flights.len();
         assert!(

@@ -2,11 +2,11 @@
 //! sends [`Report`]s of its progress and its result to the page.
 
 use crate::app::common::model::worker::{Counterexample, Job, Report, Task};
-use crate::app::places::what_if::model::rule_change::RuleChange;
+use crate::app::places::what_if::model::proposal::Proposal;
 use crate::experiment::{self, Design, Study};
 use crate::hunt::{FoundRun, RandomSearch, RunShrinker, SearchCriteria};
 use crate::outcome;
-use crate::raft::{Family, ProtocolSettings, QUORUM, Quorum};
+use crate::raft::{Family, Quorum, RuleChange};
 use crate::report::narration::summary::narration;
 use crate::report::state_table::history::captioned_run;
 use crate::report::{counterexample, wording};
@@ -36,12 +36,13 @@ pub(crate) fn run_task(task: &Task, send_report: &mut dyn FnMut(Report)) -> Resu
         },
         // Tests whether a changed rule is still safe.
         Job::Predict { name, nodes: node_count, quorum: [election_quorum, commit_quorum] } => {
-            let rule_change = RuleChange {
-                name: known_change_name(&name, family)?,
+            let proposal = Proposal {
+                change: RuleChange::named(&name)
+                    .ok_or_else(|| InputError::new(Code::NoSuch, "name", "there is no such change"))?,
                 nodes: node_count,
                 quorum: Quorum::new(election_quorum, commit_quorum),
             };
-            find_counterexample(rule_change, family, send_report)?;
+            find_counterexample(proposal, family, send_report)?;
         }
         Job::Experiment(design) => run_experiment(&run, design, send_report)?,
         // Estimates how often the current election ends in each outcome.
@@ -53,14 +54,6 @@ pub(crate) fn run_task(task: &Task, send_report: &mut dyn FnMut(Report)) -> Resu
         }
     }
     Ok(())
-}
-
-/// Looks up the name of a rule change among those of both protocols.
-fn known_change_name(name: &str, family: Family) -> Result<&'static str, InputError> {
-    let mut names = [family, family.other()].into_iter().flat_map(ProtocolSettings::possible_changes).chain([QUORUM]);
-    names
-        .find(|known_name| *known_name == name)
-        .ok_or_else(|| InputError::new(Code::NoSuch, "name", "there is no such change"))
 }
 
 /// Plays random runs until one meets the search's criteria, or `events_max` events have been simulated.
@@ -75,16 +68,16 @@ fn search(random_search: &mut RandomSearch, events_max: u64, send_report: &mut d
 
 /// Reports a run in which the chosen rule change violates safety, or that none was found.
 fn find_counterexample(
-    rule_change: RuleChange,
+    proposal: Proposal,
     family: Family,
     send_report: &mut dyn FnMut(Report),
 ) -> Result<(), InputError> {
     // Prefer a stored counterexample: it is already minimal, and random faults almost never trigger some bugs.
-    if let Some(found_run) = counterexample::stored_counterexample(rule_change.family(family), rule_change.name) {
+    if let Some(found_run) = counterexample::stored_counterexample(proposal.family(family), proposal.change) {
         send_report(Report::Shrunk(to_counterexample(&found_run)));
         return Ok(());
     }
-    let (mut random_search, events_max) = rule_change.search(family)?;
+    let (mut random_search, events_max) = proposal.search(family)?;
     match search(&mut random_search, events_max, send_report) {
         Some(found_run) => shrink(found_run, send_report),
         None => send_report(Report::NotFound { events: random_search.events(), runs: random_search.runs() }),

@@ -104,9 +104,9 @@ impl Root {
             AppMsg::LessonsLoaded(_) if self.app.place_states().awaits_kraft_lessons => Some(KRAFT_LESSONS),
             // On a narrow screen, the chosen rule change is shown below all the cards, so go there. The focus stays if
             // the user has only adjusted a parameter of the same change.
-            AppMsg::Page(PageMsg::WhatIf(WhatIfMsg::Choose(rule_change)))
-                if rule_change.name != self.app.page().what_if.rule_change.name
-                    || *rule_change == self.app.page().what_if.rule_change =>
+            AppMsg::Page(PageMsg::WhatIf(WhatIfMsg::Choose(proposal)))
+                if proposal.change != self.app.page().what_if.proposal.change
+                    || *proposal == self.app.page().what_if.proposal =>
             {
                 Some("#change")
             }

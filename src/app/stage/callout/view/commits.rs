@@ -8,7 +8,7 @@ use crate::decision::{Decision, Outcome};
 use crate::explain::entry_on;
 use crate::label;
 use crate::raft::checks::RuleName;
-use crate::raft::{ReadWait, Replica, ReplicaId, ReplicaSet, Voters};
+use crate::raft::{ReadWait, Replica, ReplicaId, ReplicaSet, Rule, Voters};
 use crate::sim::{ClientOperation, ClientState, Sim};
 
 /// The offset after the last entry that the leader has tried to commit.
@@ -30,8 +30,8 @@ fn counted_replicas(speaker: Speaker<'_>, voters: Voters, offset: u64) -> Option
     let [peers_before, peers_now] = [speaker.sim_before, sim].map(|sim| sim.replica(*node).and_then(Replica::peers));
     let (peers_before, peers_now) = (peers_before.unwrap_or_default(), peers_now?);
     // A run can disable the rule that only voters count, and the rule that a removed leader does not count itself.
-    let counts_non_voters = speaker.has_rule_change("only_voters");
-    let counts_removed_leader = speaker.has_rule_change("removed_does_not_count");
+    let counts_non_voters = speaker.has_rule_change(Rule::OnlyVoters);
+    let counts_removed_leader = speaker.has_rule_change(Rule::RemovedDoesNotCount);
     let is_kraft = speaker.terminology().pulls;
     // The offset up to which the leader knows that a node's log matches its own.
     let matched_end = |id| match peers_now.iter().find(|peer| peer.id == id) {

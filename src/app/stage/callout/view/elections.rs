@@ -9,7 +9,7 @@ use crate::app::stage::cluster::view::scene::node_label;
 use crate::decision::{Decision, Outcome};
 use crate::label;
 use crate::raft::checks::RuleName;
-use crate::raft::{ReplicaId, RoleKind};
+use crate::raft::{ReplicaId, RoleKind, Variant};
 use crate::report::wording;
 use crate::session::Session;
 use crate::sim::{HandledInput, InputSource, notes_of};
@@ -24,13 +24,13 @@ fn log_comparison_reason(speaker: Speaker<'_>) -> Option<Reason> {
     let text = match (log_lengths.theirs, log_lengths.own) {
         (0, 1..) => label!("callout-their-log-empty"),
         (1.., 0) => label!("callout-own-log-empty"),
-        (theirs @ 1.., own) if speaker.has_rule_change("longest_log_wins") => {
+        (theirs @ 1.., own) if speaker.has_rule_change(Variant::LongestLogWins) => {
             label!("callout-only-lengths", theirs = theirs, own = own)
         }
         _ if last_terms.theirs != last_terms.own => {
             label!("callout-last-terms", verdict = verdict, theirs = their_term, own = own_term)
         }
-        (1.., _) if speaker.has_rule_change("last_term_only") => label!("callout-only-terms", term = own_term),
+        (1.., _) if speaker.has_rule_change(Variant::LastTermOnly) => label!("callout-only-terms", term = own_term),
         (theirs, own) if theirs != own => {
             label!(
                 if theirs < own { "callout-shorter-log" } else { "callout-longer-log" },
@@ -54,7 +54,7 @@ fn earlier_vote_reason(speaker: Speaker<'_>) -> Option<Reason> {
     // KRaft can reject the very node that it voted for, if that node has returned with another disk.
     let text = if Some(voted_for) == *peer && check.has_failed() {
         label!("callout-voted-for-other-disk", term = term)
-    } else if Some(voted_for) == *peer && !speaker.has_rule_change("keep_vote_across_terms") {
+    } else if Some(voted_for) == *peer && !speaker.has_rule_change(Variant::KeepVoteAcrossTerms) {
         label!("callout-repeated-vote", term = term)
     } else if voted_for == *node {
         label!(for speaker.phrases(), "callout-voted-for-self", term = term)

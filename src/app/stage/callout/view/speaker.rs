@@ -6,7 +6,7 @@ use crate::app::stage::cluster::view::scene::node_label;
 use crate::decision::{Compared, Decision};
 use crate::explain::entry_on;
 use crate::label;
-use crate::raft::{ReplicaId, ReplicaSet, Voters};
+use crate::raft::{ReplicaId, ReplicaSet, RuleChange, Voters};
 use crate::report::wording;
 use crate::session::Session;
 use crate::sim::Sim;
@@ -56,8 +56,8 @@ impl Speaker<'_> {
     }
 
     /// Whether the run alters the protocol in the named way, such as `longest_log_wins`.
-    pub fn has_rule_change(self, name: &str) -> bool {
-        self.session.base().protocol.changes().contains(&name)
+    pub fn has_rule_change(self, change: impl Into<RuleChange>) -> bool {
+        self.session.base().protocol.has(change)
     }
 
     /// The label that is drawn inside a node's circle. It is short even if the node has a long name.

@@ -25,7 +25,7 @@ const TEXTS: [[&str; 2]; 2] = [
 ];
 
 fn vote(nodes: u8, candidate: ReplicaId, voter: ReplicaId) -> Session {
-    let mut session = Session::from_run(Run::of(Family::PAPER).resized(nodes)).unwrap();
+    let mut session = Session::from_run(Run::of(Family::Classic).resized(nodes)).unwrap();
     session.act(Command::RunNow { event: session.sim().campaign(candidate).unwrap() }).unwrap();
     let (key, _) = session.sim().flights().find(|(key, _)| key.to == voter).unwrap();
     session.act(Command::RunNow { event: (key.from, key.to, key.number, false).into() }).unwrap();

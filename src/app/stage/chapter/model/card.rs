@@ -24,7 +24,7 @@ use crate::label;
 use crate::lesson::challenge::{Attempt, Outcome, is_student_action};
 use crate::lesson::walkthrough::Step;
 use crate::lesson::{Course, Stage, StudentResponse, path};
-use crate::raft::Family;
+use crate::raft::{Family, RuleChange};
 use crate::report::changes::last_notable_change;
 use crate::report::counterexample::counterexample_link;
 use crate::report::narration::summary::{Narration, headline_with_reason};
@@ -72,7 +72,8 @@ pub fn card(run: RunContext<'_>, narration: &Narration) -> Option<Card> {
             card.button_group_key = "result";
         }
         let rule = run.references().and_then(|references| references.rule);
-        card.counterexample_link = rule.map(|rule| counterexample_link(Family::PAPER, rule));
+        card.counterexample_link =
+            rule.and_then(RuleChange::named).map(|change| counterexample_link(Family::Classic, change));
         // The comparison of executor modes replaces the cluster, so there is no node to select.
         if run.references().and_then(|references| references.pane) == Some(Pane::Modes) {
             card.instruction = None;

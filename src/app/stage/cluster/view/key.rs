@@ -4,7 +4,7 @@ use super::arrows::{Arrow, Arrows, MarkKind};
 use super::messages::Flight;
 use super::scene::Scene;
 use crate::label;
-use crate::sim::client_number;
+use crate::raft::Rpc;
 use std::collections::BTreeMap;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -43,18 +43,17 @@ impl Symbol {
 
     /// What it means on this message.
     fn meaning_on(self, flight: &Flight) -> Meaning {
-        let rpc = flight.rpc_name();
-        let vote = if rpc == "PreVote" { label!("callout-pre-vote") } else { label!("callout-vote") };
+        let rpc = flight.rpc.map_or("", Rpc::name);
+        let vote = if flight.rpc == Some(Rpc::PreVote) { label!("callout-pre-vote") } else { label!("callout-vote") };
         let vote_text = |id: &str| label!(id, vote = vote.as_str());
-        let has_client = client_number(flight.from).or_else(|| client_number(flight.to)).is_some();
         let long = match self {
             Self::Mark(MarkKind::Request) if flight.is_about_vote() => vote_text("mark-vote-request"),
             Self::Mark(MarkKind::Yes) if flight.is_about_vote() => vote_text("mark-vote-granted"),
             Self::Mark(MarkKind::No) if flight.is_about_vote() => vote_text("mark-vote-refused"),
-            _ if has_client || rpc.is_empty() => self.general_meaning(),
+            _ if flight.rpc.is_none() => self.general_meaning(),
             Self::Mark(MarkKind::Request) | Self::Announcement => rpc.to_owned(),
             Self::Mark(MarkKind::Yes) => label!("mark-response-to", rpc = rpc),
-            Self::Mark(MarkKind::Entries) if rpc == "Fetch" => label!("mark-response-to", rpc = rpc),
+            Self::Mark(MarkKind::Entries) if flight.rpc == Some(Rpc::Fetch) => label!("mark-response-to", rpc = rpc),
             Self::Mark(MarkKind::No) => label!("mark-rejected", rpc = rpc),
             _ => self.general_meaning(),
         };

@@ -2,10 +2,9 @@
 //! travelling, was lost by the network, or has just been dropped by the user.
 
 use crate::app::common::view::consistency_check::ConsistencyCheck;
-use crate::app::common::view::message_filter::kind;
 use crate::label;
-use crate::raft::{AnyKind, MessageSummary, ReplicaId, Traffic, Verdict};
-use crate::report::rpc::{MessageId, MessageNamer, Rpc, accessible_name, carried_entries};
+use crate::raft::{AnyKind, MessageSummary, ReplicaId, RequestPurpose, Rpc, Traffic, Verdict};
+use crate::report::rpc::{MessageId, MessageName, MessageNamer, accessible_name, carried_entries};
 use crate::session::Session;
 use crate::sim::{Command, FlightName, Placed, TraceEventKind};
 use std::rc::Rc;
@@ -56,7 +55,9 @@ pub struct Flight {
     /// Whether it is routine traffic of a healthy cluster, such as a heartbeat.
     pub is_routine: bool,
     /// Its category in the message filter.
-    pub kind: usize,
+    pub traffic: Traffic,
+    /// `None` for a client's message, and in a story that has not introduced RPCs yet.
+    pub rpc: Option<Rpc>,
 }
 
 impl Flight {
@@ -67,24 +68,17 @@ impl Flight {
     /// Whether it requests, grants or refuses a vote or a pre-vote.
     pub(crate) fn is_about_vote(&self) -> bool {
         // The message filter counts a leadership transfer among the votes.
-        self.kind == Traffic::Votes as usize
-            && !["TimeoutNow", "TransferLeader"].iter().any(|name| self.text.starts_with(name))
-    }
-
-    /// The name of its RPC, which is the first word of its text.
-    pub(crate) fn rpc_name(&self) -> &str {
-        self.text.split([' ', '\n']).next().unwrap_or_default()
+        self.traffic == Traffic::Votes && self.rpc.is_none_or(Rpc::is_vote)
     }
 
     pub(crate) fn carries_snapshot(&self) -> bool {
-        let name = if self.style == MessageStyle::Request { "InstallSnapshot" } else { "FetchSnapshot" };
-        self.rpc_name() == name && !self.is_rejection
+        let rpc = if self.style == MessageStyle::Request { Rpc::InstallSnapshot } else { Rpc::FetchSnapshot };
+        self.rpc == Some(rpc) && !self.is_rejection
     }
 
     /// Whether it is a request that tells its receiver something, rather than asking for something.
     pub(crate) fn is_announcement(&self) -> bool {
-        self.style == MessageStyle::Request
-            && ["BeginQuorumEpoch", "EndQuorumEpoch", "TimeoutNow"].contains(&self.rpc_name())
+        self.style == MessageStyle::Request && self.rpc.map(Rpc::purpose) == Some(RequestPurpose::Announcement)
     }
 
     /// The progress of the message at a time, from 0 to 1.
@@ -106,7 +100,7 @@ impl Flight {
 fn message_style(summary: &MessageSummary<AnyKind>) -> MessageStyle {
     let is_heartbeat_traffic = summary.traffic() == Traffic::Heartbeats;
     match summary.verdict {
-        Verdict::Request if is_heartbeat_traffic && summary.kind.rpc() == Some("AppendEntries") => {
+        Verdict::Request if is_heartbeat_traffic && summary.kind.rpc() == Some(Rpc::AppendEntries) => {
             MessageStyle::Heartbeat
         }
         Verdict::Request => MessageStyle::Request,
@@ -117,7 +111,7 @@ fn message_style(summary: &MessageSummary<AnyKind>) -> MessageStyle {
 
 /// A message with only what its summary says. The caller adds its name, its entries, and whether it is lost or held.
 pub(crate) fn basic_flight(
-    rpc: &Rpc,
+    name: &MessageName,
     (from, to): (ReplicaId, ReplicaId),
     number: u32,
     summary: &MessageSummary<AnyKind>,
@@ -129,7 +123,7 @@ pub(crate) fn basic_flight(
         to,
         number,
         style: message_style(summary),
-        text: rpc.outcome.as_ref().map_or_else(|| rpc.title.clone(), |outcome| format!("{}\n{outcome}", rpc.title)),
+        text: name.outcome.as_ref().map_or_else(|| name.title.clone(), |outcome| format!("{}\n{outcome}", name.title)),
         entries: Vec::new(),
         term: summary.epoch,
         flight_us,
@@ -139,7 +133,8 @@ pub(crate) fn basic_flight(
         label: String::new(),
         held: None,
         is_routine: summary.traffic() == Traffic::Heartbeats,
-        kind: kind(summary),
+        traffic: summary.traffic(),
+        rpc: name.rpc,
     }
 }
 
@@ -189,8 +184,8 @@ pub(super) fn dropped_flight(session: &Session, action: &Placed) -> Option<Fligh
     let thousandths = action.at_us.saturating_sub(sent_us) * 1_000 / arrives_us.saturating_sub(sent_us).max(1);
     let ends_at_wall = session.sim().is_blocked(from, to);
     let lost_progress = Some((!ends_at_wall).then(|| u16::try_from(thousandths).unwrap_or(1_000)));
-    let rpc = MessageNamer::since(session, sent_us).name_summary((from, to, number), &summary);
-    Some(Flight { lost: lost_progress, ..basic_flight(&rpc, (from, to), number, &summary, (sent_us, arrives_us)) })
+    let name = MessageNamer::since(session, sent_us).name_summary((from, to, number), &summary);
+    Some(Flight { lost: lost_progress, ..basic_flight(&name, (from, to), number, &summary, (sent_us, arrives_us)) })
 }
 
 /// All messages in the cluster view, in order of arrival.
@@ -208,19 +203,19 @@ pub(crate) fn flights(session: &Session) -> Vec<Rc<Flight>> {
                 let flown_us = held_since_us.saturating_sub(flight.sent_us);
                 u16::try_from(flown_us * 1_000 / (flown_us + remaining_us).max(1)).unwrap_or(1_000)
             });
-            let rpc = namer.name_message((key.from, key.to, key.number), &flight.message);
+            let name = namer.name_message((key.from, key.to, key.number), &flight.message);
             let mut base_flight =
-                basic_flight(&rpc, (key.from, key.to), key.number, &summary, (flight.sent_us, arrives_us));
+                basic_flight(&name, (key.from, key.to), key.number, &summary, (flight.sent_us, arrives_us));
             // A rejection by the log consistency check names the index that did not match, counted from 1.
             let is_rejection = base_flight.is_rejection;
             if is_rejection && let Some(check) = ConsistencyCheck::of(sim, key.from, key.to, &flight.message) {
-                base_flight.text = format!("{}\n{}", rpc.title, label!("arrow-no-match", index = check.offset + 1));
+                base_flight.text = format!("{}\n{}", name.title, label!("arrow-no-match", index = check.offset + 1));
             }
             let flight_name = (key.from, key.to, key.number, key.is_copy);
             let is_manipulated = was_manipulated(session, flight_name);
             let records = carried_entries(&flight.message, key.from);
             let entry_terms = records.iter().flat_map(|records| records.entries()).map(|entry| entry.epoch).collect();
-            let label = accessible_name(session, &rpc, key.from, key.to);
+            let label = accessible_name(session, &name, key.from, key.to);
             Flight {
                 name: Some(flight_name),
                 is_altered: is_manipulated,
@@ -234,9 +229,14 @@ pub(crate) fn flights(session: &Session) -> Vec<Rc<Flight>> {
     // The messages that the network has lost are drawn until they would have arrived.
     for lost_message in session.lost() {
         if let TraceEventKind::Sent { to, number, at_us, summary, .. } = lost_message.sent.kind {
-            let rpc = namer.name_summary((lost_message.sent.replica, to, number), &summary);
-            let base_flight =
-                basic_flight(&rpc, (lost_message.sent.replica, to), number, &summary, (lost_message.sent.at_us, at_us));
+            let name = namer.name_summary((lost_message.sent.replica, to, number), &summary);
+            let base_flight = basic_flight(
+                &name,
+                (lost_message.sent.replica, to),
+                number,
+                &summary,
+                (lost_message.sent.at_us, at_us),
+            );
             flights.push(Flight { lost: Some(None), ..base_flight });
         }
     }

@@ -145,7 +145,7 @@ fn words(session: &Session, area: &StageArea, attention: Attention) -> Vec<Strin
 
 #[test]
 fn a_broadcast_is_named_once_and_any_chosen_message_gets_words() {
-    let session = contested(Family::PAPER, 5, [1, 3]);
+    let session = contested(Family::Classic, 5, [1, 3]);
     for (flight, area) in scene(&session).flights.iter().flat_map(|flight| AREAS.map(|area| (flight, area))) {
         let expected = [format!("{}: RequestVote", flight.from)];
         let as_latest = Attention { latest_messages: vec![flight.id()], ..Attention::default() };
@@ -157,7 +157,7 @@ fn a_broadcast_is_named_once_and_any_chosen_message_gets_words() {
 
 #[test]
 fn the_newest_quiet_message_gets_the_words_only_if_it_is_a_rejection() {
-    let (mut scene, layout, _) = draw(&contested(Family::PAPER, 3, [0, 1]), &SANDBOX, Attention::default());
+    let (mut scene, layout, _) = draw(&contested(Family::Classic, 3, [0, 1]), &SANDBOX, Attention::default());
     scene.flights.retain(|flight| flight.from == ReplicaId(0));
     for is_no in [false, true] {
         for (flight, is_quiet) in scene.flights.iter_mut().map(Rc::make_mut).zip([true, false]) {
@@ -171,7 +171,7 @@ fn the_newest_quiet_message_gets_the_words_only_if_it_is_a_rejection() {
 
 #[test]
 fn a_fetch_response_that_shows_its_records_is_named_only_when_it_is_chosen() {
-    let mut session = contested(Family::PAPER.other(), 3, [0, 1]);
+    let mut session = contested(Family::Classic.other(), 3, [0, 1]);
     while entries_by_message(&session).is_empty() {
         assert!(session.step());
     }

@@ -7,7 +7,7 @@ use super::messages::{Flight, MessageStyle, flights};
 use super::partitions::Group;
 use crate::app::common::view::message_filter::TrafficKinds;
 use crate::executor::NEVER;
-use crate::raft::{Log, Payload, Replica, ReplicaId, RoleKind, Timer, TimerKind};
+use crate::raft::{Log, Payload, Replica, ReplicaId, RoleKind, Rpc, Timer, TimerKind};
 use crate::report::wording::{self, language};
 use crate::session::{Jump, Session};
 use crate::sim::{ClientOperation, Outcome, Sim, client_id};
@@ -99,7 +99,7 @@ impl Scene {
     pub(crate) fn is_leader_search(&self, flight: &Flight) -> bool {
         let role_of = |id| self.nodes.iter().find(|node| node.id == id)?.role;
         let (fetcher, source) = match flight.style {
-            _ if flight.rpc_name() != "Fetch" => return false,
+            _ if flight.rpc != Some(Rpc::Fetch) => return false,
             MessageStyle::Request => (flight.from, flight.to),
             _ if flight.is_rejection => (flight.to, flight.from),
             _ => return false,
@@ -110,7 +110,7 @@ impl Scene {
     /// The scene without the messages of the hidden kinds.
     #[must_use]
     pub fn without(mut self, hidden_kinds: TrafficKinds) -> Self {
-        self.flights.retain(|flight| !hidden_kinds.has(flight.kind));
+        self.flights.retain(|flight| !hidden_kinds.has(flight.traffic));
         self
     }
 

@@ -53,7 +53,7 @@ fn places(scene: &Scene, layout: &SceneLayout) -> Vec<(ReplicaId, Point, f64)> {
 #[test]
 fn the_ring_is_round_and_its_nodes_have_the_size_of_the_design() {
     for (replicas, least) in [(3, 50.0), (5, 40.0), (9, 28.0), (25, 16.0)] {
-        let layout = SceneLayout::new(&scene(&elected(Family::PAPER, replicas)), &ground(SANDBOX), &[]);
+        let layout = SceneLayout::new(&scene(&elected(Family::Classic, replicas)), &ground(SANDBOX), &[]);
         let from_centre = |index: usize| distance(layout.positions[index].centre, layout.client.unwrap());
         assert!((0..replicas.into()).all(|index| (from_centre(index) - from_centre(0)).abs() < 0.01), "{replicas}");
         assert!(layout.radius >= least, "{replicas} nodes: {}", layout.radius);
@@ -65,7 +65,7 @@ fn no_arrow_passes_through_a_third_node() {
     // The lowest areas are those of lessons on a phone, which have at most seven nodes.
     let cases = (3..=9).flat_map(|replicas| AREAS.map(|area| (replicas, area)));
     for (replicas, area) in sample(cases.filter(|&(replicas, (_, height))| replicas <= 7 || height > 200.0)) {
-        let mut scene = scene(&elected(Family::PAPER, replicas));
+        let mut scene = scene(&elected(Family::Classic, replicas));
         let (layout, template) = (SceneLayout::new(&scene, &ground(area), &[]), (*scene.flights[0]).clone());
         let ends = || (0..replicas).map(ReplicaId).chain([client_id(0)]);
         let links = ends().flat_map(|from| ends().map(move |to| (from, to))).filter(|(from, to)| from != to);
@@ -89,7 +89,7 @@ fn no_arrow_passes_through_a_third_node() {
 #[test]
 fn every_partition_leaves_the_nodes_in_place_and_blocks_exactly_its_links() {
     for (replicas, area) in (2..=7).flat_map(|replicas| [AREAS[0], AREAS[5]].map(|area| (replicas, area))) {
-        let whole = elected(Family::PAPER, replicas);
+        let whole = elected(Family::Classic, replicas);
         let before = places(&scene(&whole), &SceneLayout::new(&scene(&whole), &ground(area), &[]));
         let sides: u32 = if replicas > 5 { 2 } else { 3 };
         for code in 1..sides.pow(replicas.into()) {
@@ -126,7 +126,7 @@ fn every_partition_leaves_the_nodes_in_place_and_blocks_exactly_its_links() {
 #[test]
 fn a_ballot_has_a_row_for_each_voter_set_and_counts_in_a_large_cluster() {
     let texts = |replicas, voters: Voters| {
-        let scene = scene(&Session::from_run(Run::of(Family::PAPER).resized(replicas)).unwrap());
+        let scene = scene(&Session::from_run(Run::of(Family::Classic).resized(replicas)).unwrap());
         let ballot = Ballot { voters, granted: ReplicaSet::first(2), rejected: ReplicaSet::only(ReplicaId(2)) };
         let badges = [Badges { ballot: Some(ballot), ..Badges::default() }];
         let node = SceneLayout::new(&scene, &ground(AREAS[0]), &[]).lay_out_nodes(&scene, &badges).remove(0);
@@ -139,7 +139,7 @@ fn a_ballot_has_a_row_for_each_voter_set_and_counts_in_a_large_cluster() {
 
 #[test]
 fn a_node_keeps_its_position_when_it_stops_being_a_voter() {
-    let mut scene = scene(&elected(Family::KAFKA, 5));
+    let mut scene = scene(&elected(Family::KRaft, 5));
     let before = places(&scene, &SceneLayout::new(&scene, &ground(AREAS[0]), &[]));
     scene.nodes[1..].rotate_left(1);
     scene.observers = 1;

@@ -4,7 +4,7 @@
 use crate::app::common::view::table_parts::{TERM_KEYS, VOTE_KEYS};
 use crate::app::stage::cluster::view::captions::{Caption, membership_caption};
 use crate::label;
-use crate::raft::{Family, Payload, PeerView, Replica, ReplicaId, ReplicaSet, RoleKind, Value};
+use crate::raft::{Family, Payload, PeerView, Replica, ReplicaId, ReplicaSet, RoleKind, Rule, Value};
 use crate::report::values::format_value;
 use crate::report::wording::{self, language};
 use crate::session::Session;
@@ -145,7 +145,7 @@ impl VariableReader<'_> {
     pub fn protocol_variables(self, is_wanted: &dyn Fn(&str) -> bool) -> Vec<(&'static str, Variable)> {
         let session = self.session;
         let (current_sim, terminology, settings) = (session.sim(), wording::words(session), &session.base().protocol);
-        let is_raft = settings.family() == Family::PAPER;
+        let is_raft = settings.family() == Family::Classic;
         let mut variables = Vec::new();
         // Adds a column if it is wanted. The heading defaults to the key.
         let mut add_column =
@@ -157,7 +157,7 @@ impl VariableReader<'_> {
         let format_node = |id: Option<ReplicaId>| format_value(session, Value::Node(id));
         let status_if_running = |sim: &Sim, id: ReplicaId| sim.replica(id).map(Replica::status);
         // A node that is down still shows its vote, unless the user has disabled the rule that writes it to disk.
-        let persists_vote = !settings.switched_off().contains(&"vote_on_disk");
+        let persists_vote = !settings.has(Rule::VoteOnDisk);
 
         add_column(if is_raft { "currentTerm" } else { "leaderEpoch" }, None, &|sim, id| {
             Some(sim.status(id)?.epoch.to_string())

@@ -203,7 +203,11 @@ mod tests {
         assert!(!rules.is_empty());
         for rule in rules {
             assert!(
-                crate::report::counterexample::stored_counterexample(crate::raft::Family::PAPER, rule).is_some(),
+                crate::report::counterexample::stored_counterexample(
+                    crate::raft::Family::Classic,
+                    crate::raft::RuleChange::named(rule).expect(rule)
+                )
+                .is_some(),
                 "{rule}"
             );
         }

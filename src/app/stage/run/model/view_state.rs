@@ -6,7 +6,7 @@ use super::live_question::LiveQuestion;
 use crate::app::common::model::route::Screen;
 use crate::app::common::view::message_filter::{EventFilter, TrafficKinds};
 use crate::app::stage::cluster::model::actions::Selected;
-use crate::raft::ReplicaId;
+use crate::raft::{ReplicaId, Traffic};
 use crate::report::flights::message_of;
 use crate::sim::EventName;
 use crate::text::GlossaryTerm;
@@ -59,8 +59,8 @@ pub enum ViewMsg {
     Tab(Tab),
     /// Sets the filter of *History*.
     FilterHistory(EventFilter),
-    /// Hides or shows a category of messages, such as heartbeats, given by its index in [`TrafficKinds`].
-    ToggleTraffic(usize),
+    /// Hides or shows a category of messages, such as heartbeats.
+    ToggleTraffic(Traffic),
     /// Sets the virtual time from which *Statistics* counts, in microseconds.
     CountFrom(u64),
     /// Shows or hides the definition of a word from the glossary.
@@ -256,7 +256,7 @@ impl ViewState {
             }
             ViewMsg::Tab(tab) => self.tab = tab,
             ViewMsg::FilterHistory(filter) => self.history_filter = filter,
-            ViewMsg::ToggleTraffic(kind_index) => self.hidden_traffic = self.hidden_traffic.toggled(kind_index),
+            ViewMsg::ToggleTraffic(traffic) => self.hidden_traffic = self.hidden_traffic.toggled(traffic),
             ViewMsg::CountFrom(start_us) => self.counts_from_us = start_us,
             ViewMsg::Explain(term) => self.explained = if self.explained == Some(term) { None } else { Some(term) },
         }

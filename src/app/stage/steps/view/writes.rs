@@ -1,6 +1,6 @@
 //! Names the steps in which a write is sent or rejected. What becomes of it is [a result](super::result_names).
 
-use crate::raft::{NoteCategory, ReplicaId, Verdict};
+use crate::raft::{NoteCategory, ReplicaId, Rpc, Verdict};
 use crate::report::entry_names::list;
 use crate::report::wording::language;
 use crate::session::Session;
@@ -54,8 +54,8 @@ impl Rejection {
             }
             _ => None,
         })?;
-        let is_from_leader = request.verdict == Verdict::Request
-            && matches!(request.kind.rpc(), Some("AppendEntries" | "InstallSnapshot" | "BeginQuorumEpoch"));
+        let is_from_leader =
+            request.verdict == Verdict::Request && request.kind.rpc().is_some_and(Rpc::asserts_leadership);
         let is_refusal = notes_of(trace).any(|note| note.summary().category == NoteCategory::Refusal);
         (is_from_leader && is_refusal).then_some(Self { node, sender, is_for_old_term: request.epoch < response.epoch })
     }

@@ -9,7 +9,7 @@ use crate::app::stage::cluster::view::scene::Scene;
 use crate::label;
 use crate::lesson::beat::{Beat, Fact};
 use crate::lesson::story::{Vocabulary, bids, committed_values, values_in_log};
-use crate::raft::{Replica, ReplicaId};
+use crate::raft::{Replica, ReplicaId, Variant};
 use crate::session::Session;
 use crate::sim::Command;
 
@@ -30,7 +30,7 @@ fn spare_or_archive(session: &Session, id: ReplicaId) -> Option<(String, String)
 /// If the protocol does not persist votes: a note that says which vote the node holds in memory. A vote for itself gets
 /// none.
 fn volatile_vote(session: &Session, id: ReplicaId) -> Option<String> {
-    let is_volatile = session.base().protocol.changes().contains(&"volatile_vote");
+    let is_volatile = session.base().protocol.has(Variant::VolatileVote);
     match session.sim().replica(id).filter(|_| is_volatile)?.status().voted {
         Some(candidate) if candidate == id => None,
         Some(candidate) => Some(label!("story-vote-in-memory", node = candidate.to_string())),

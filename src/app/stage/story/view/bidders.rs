@@ -138,7 +138,8 @@ fn flight(bid: Bid, node: ReplicaId, style: MessageStyle, sent_us: u64, vocabula
         lost: None,
         held: None,
         is_routine: false,
-        kind: Traffic::Heartbeats as usize,
+        traffic: Traffic::Heartbeats,
+        rpc: None,
     }
 }
 

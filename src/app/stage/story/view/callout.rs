@@ -12,7 +12,7 @@ use crate::decision::{Decision, Outcome};
 use crate::label;
 use crate::lesson::story::{Status, Vocabulary, is_saved, offset_of, receipts, values_in_log};
 use crate::raft::checks::RuleName;
-use crate::raft::{ReplicaId, RoleKind};
+use crate::raft::{ReplicaId, RoleKind, Rule, RuleChange, Variant};
 use crate::session::Session;
 use crate::sim::{Command, TraceEventKind};
 
@@ -30,15 +30,15 @@ impl Narrator<'_> {
     }
 
     /// Whether the run alters Raft in the named way, such as `longest_log_wins`.
-    fn has_rule_change(&self, name: &str) -> bool {
-        self.session.base().protocol.changes().contains(&name)
+    fn has_rule_change(&self, change: impl Into<RuleChange>) -> bool {
+        self.session.base().protocol.has(change)
     }
 
     /// Whether a node keeps its vote only in memory and has restarted.
     fn may_have_forgotten_vote(&self, node: ReplicaId) -> bool {
         let mut past_actions = self.session.actions().iter().filter(|action| action.step < self.session.position());
         let is_restart = |command| matches!(command, Command::Restart { replica, .. } if replica == node);
-        self.has_rule_change("volatile_vote") && past_actions.any(|action| is_restart(action.command))
+        self.has_rule_change(Variant::VolatileVote) && past_actions.any(|action| is_restart(action.command))
     }
 
     fn price_at(&self, node: ReplicaId, offset: u64) -> Option<String> {
@@ -127,14 +127,14 @@ impl Narrator<'_> {
                 let message_id = if may_have_forgotten { "story-says-forgotten-vote" } else { "story-says-first-vote" };
                 label!(message_id, term = self.session.sim().status(callout.node)?.epoch)
             }
-            RuleName::UpToDate if self.has_rule_change("longest_log_wins") => {
+            RuleName::UpToDate if self.has_rule_change(Variant::LongestLogWins) => {
                 label!("story-says-only-lengths", theirs = log_lengths?.theirs, own = log_lengths?.own)
             }
-            RuleName::UpToDate if self.has_rule_change("last_term_only") => {
+            RuleName::UpToDate if self.has_rule_change(Variant::LastTermOnly) => {
                 let last_terms = check.compared(&["lastLogTerm"])?;
                 label!("story-says-only-terms", theirs = last_terms.theirs, own = last_terms.own)
             }
-            RuleName::UpToDate if self.session.base().protocol.switched_off().contains(&"compare_logs") => {
+            RuleName::UpToDate if self.session.base().protocol.has(Rule::CompareLogs) => {
                 label!("story-says-no-comparison")
             }
             _ => match check.compared(&["term"]).filter(|terms| terms.theirs < terms.own) {

@@ -21,7 +21,7 @@ pub const DRAWN_TIMEOUT_MAX_US: u64 = 60_000_000;
 /// The simplified text of an arrow; `None` if that kind of message has not been introduced. As in [`Flight::text`], the
 /// outcome of a response follows a line break.
 fn arrow_text(flight: &Flight, vocabulary: Vocabulary) -> Option<String> {
-    let (is_vote, is_rejection) = (flight.kind == Traffic::Votes as usize, flight.is_rejection);
+    let (is_vote, is_rejection) = (flight.traffic == Traffic::Votes, flight.is_rejection);
     let (required_vocabulary, text) = match flight.style {
         _ if is_rejection && is_vote => (Vocabulary::Votes, format!("\n✗ {}", label!("arrow-no-vote"))),
         _ if is_rejection => (Vocabulary::Votes, format!("\n✗ {}", label!("arrow-rejected"))),
@@ -50,7 +50,7 @@ fn simplify_message(flight: &Flight, vocabulary: Vocabulary) -> Option<Flight> {
     let accessible_name =
         label!("story-message", name = text.trim(), from = endpoint_name(flight.from), to = endpoint_name(flight.to));
     let term = if vocabulary >= Vocabulary::Terms { flight.term } else { NO_TERM };
-    Some(Flight { text, label: accessible_name, term, ..flight })
+    Some(Flight { text, label: accessible_name, term, rpc: None, ..flight })
 }
 
 /// Labels the entries in flight with the auction prices that they hold.

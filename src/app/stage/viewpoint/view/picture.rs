@@ -10,7 +10,7 @@ use crate::app::stage::cluster::view::scene::{Client, Node, Scene, blank_node, l
 use crate::app::stage::viewpoint::view::observations::Observations;
 use crate::executor::NEVER;
 use crate::label;
-use crate::raft::{AnyKind, MessageSummary, ReplicaId, RoleKind, Verdict};
+use crate::raft::{AnyKind, MessageSummary, ReplicaId, RoleKind, Rpc, Verdict};
 use crate::report::flights::find_flight;
 use crate::report::rpc::{MessageNamer, accessible_name};
 use crate::report::wording;
@@ -22,9 +22,9 @@ use std::rc::Rc;
 /// Fetch without an error.
 fn claimed_role(message: &MessageSummary<AnyKind>) -> Option<RoleKind> {
     Some(match (message.verdict, message.kind.rpc()?) {
-        (Verdict::Request, "AppendEntries" | "InstallSnapshot" | "BeginQuorumEpoch")
-        | (Verdict::Granted | Verdict::Acknowledged, "Fetch") => RoleKind::Leader,
-        (Verdict::Request, "RequestVote" | "Vote") => RoleKind::Candidate,
+        (Verdict::Request, rpc) if rpc.asserts_leadership() => RoleKind::Leader,
+        (Verdict::Granted | Verdict::Acknowledged, Rpc::Fetch) => RoleKind::Leader,
+        (Verdict::Request, Rpc::RequestVote | Rpc::Vote) => RoleKind::Candidate,
         _ => return None,
     })
 }
@@ -115,8 +115,8 @@ fn arrows(session: &Session, trace: &[TraceEvent], arrow_number: u32) -> Vec<Rc<
         let rpc = namer.name_summary((from, to, arrow_number), &summary);
         // The summary of an acknowledgement counts the entries that it confirms.
         let carries_entries = match summary.kind.rpc() {
-            Some("AppendEntries") => summary.verdict == Verdict::Request,
-            Some("Fetch") => summary.verdict != Verdict::Request,
+            Some(Rpc::AppendEntries) => summary.verdict == Verdict::Request,
+            Some(Rpc::Fetch) => summary.verdict != Verdict::Request,
             _ => false,
         };
         let entry_count = if carries_entries { summary.entries } else { 0 };

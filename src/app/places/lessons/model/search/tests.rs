@@ -16,7 +16,7 @@ fn search(code: &str) -> (Search, Vec<Lesson>) {
 fn name(hit: &Hit, lessons: &[Lesson]) -> String {
     match hit.destination {
         Destination::Lesson(index, _) => lessons[index].name.clone(),
-        Destination::Page(Target::Variant(name)) => name.into(),
+        Destination::Page(Target::RuleChange(change)) => change.name().into(),
         Destination::Page(Target::Rule(_, rule)) => rule.id.into(),
         Destination::Page(Target::Term(_)) => hit.title.replace(' ', "_"),
         STATE_EDITOR => "tool-state".into(),
@@ -109,7 +109,7 @@ fn the_papers_rules_come_first_unless_kafka_is_named() {
             Destination::Page(Target::Rule(family, _)) => Some(family),
             _ => None,
         });
-        assert_eq!(family.unwrap() == Family::PAPER, is_paper, "{query}");
+        assert_eq!(family.unwrap() == Family::Classic, is_paper, "{query}");
     }
 }
 
@@ -155,7 +155,8 @@ fn a_sentence_that_may_not_apply_to_raft_names_its_source() {
 #[test]
 fn a_variant_is_shown_as_a_change_of_raft() {
     let hits = search("en").0.find("votedFor is not persisted");
-    let variant = hits.iter().find(|hit| hit.destination == Destination::Page(Target::Variant("volatile_vote")));
+    let variant =
+        hits.iter().find(|hit| hit.destination == Destination::Page(Target::RuleChange(Variant::VolatileVote.into())));
     assert_eq!(variant.unwrap().title, "Not Raft, but a change to try: votedFor is not persisted");
 }
 

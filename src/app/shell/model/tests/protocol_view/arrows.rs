@@ -90,7 +90,7 @@ fn arrows_equal_the_messages_in_flight() {
 
 #[test]
 fn kraft_replies_name_the_pre_vote_and_the_error() {
-    let mut session = cluster(Family::KAFKA, 3);
+    let mut session = cluster(Family::KRaft, 3);
     time_out(&mut session, 1);
     bulk(&mut session, Bulk::Deliver(Scope::All));
     let labels: Vec<String> = scene(&session).flights.iter().map(|flight| flight.text.clone()).collect();

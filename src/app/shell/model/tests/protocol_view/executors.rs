@@ -13,7 +13,7 @@ fn task_count(nodes: &[NodeExecutor]) -> u64 {
 
 #[test]
 fn a_message_passes_through_the_queue_task_by_task() {
-    let mut session = cluster(Family::PAPER, 2);
+    let mut session = cluster(Family::Classic, 2);
     time_out(&mut session, 1);
     let first_count = task_count(&ExecutorSnapshot::new(&session, session.sim(), None, &[]).nodes[1..]);
     let mut step = || {

@@ -86,7 +86,7 @@ fn a_video_returns_to_where_it_started() {
 
 #[test]
 fn delivering_until_idle_completes_an_election_and_is_undone_at_once() {
-    for (family, nodes) in [(Family::PAPER, 3), (Family::KAFKA, 3), (Family::PAPER, 25), (Family::KAFKA, 25)] {
+    for (family, nodes) in [(Family::Classic, 3), (Family::KRaft, 3), (Family::Classic, 25), (Family::KRaft, 25)] {
         let mut session = cluster(family, nodes);
         time_out(&mut session, 2);
         bulk(&mut session, Bulk::DeliverUntilIdle);

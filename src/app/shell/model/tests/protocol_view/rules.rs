@@ -20,7 +20,7 @@ fn applied(session: &Session) -> Vec<String> {
 
 #[test]
 fn a_vote_lists_its_checks_in_order_with_their_values() {
-    let mut session = cluster(Family::PAPER, 4);
+    let mut session = cluster(Family::Classic, 4);
     time_out(&mut session, 1);
     time_out(&mut session, 3);
     deliver(&mut session, 3, 2);
@@ -66,15 +66,15 @@ fn a_vote_is_rejected_exactly_if_a_check_fails() {
 fn every_switch_exists() {
     for family in Family::ALL {
         for switch in all_rules(family).filter_map(|rule| rule.switch) {
-            assert!(ProtocolSettings::rules(family).contains(&switch), "{switch}");
+            assert!(ProtocolSettings::rules(family).contains(&switch), "{switch:?}");
         }
     }
 }
 
 #[test]
 fn a_breakpoint_stops_at_the_first_event_that_applies_its_rule() {
-    let (mut session, mut playback) = (cluster(Family::PAPER, 5), PlaybackState::default());
-    let rule = all_rules(Family::PAPER).find(|rule| rule.id == "raft-become-leader").unwrap();
+    let (mut session, mut playback) = (cluster(Family::Classic, 5), PlaybackState::default());
+    let rule = all_rules(Family::Classic).find(|rule| rule.id == "raft-become-leader").unwrap();
     let drawn = scene(&session);
     playback.update(PlaybackMsg::UntilRule(rule), &mut session);
     playback.tick(16.0, &mut session, &drawn, 0);

@@ -40,7 +40,7 @@ impl Sandbox {
 
 #[test]
 fn an_added_client_stands_beside_the_first_and_opens_its_card() {
-    let mut sandbox = Sandbox::committed(Family::PAPER);
+    let mut sandbox = Sandbox::committed(Family::Classic);
     sandbox.add_client(Writes::Add);
     assert_eq!(sandbox.figure_count(), 2);
     assert_eq!(sandbox.visit.page.context().view_state.subject(), Some(Selected::Client(1)));
@@ -53,7 +53,7 @@ fn an_added_client_stands_beside_the_first_and_opens_its_card() {
 #[test]
 fn a_counter_never_sends_the_toolbars_writes() {
     for (writes, figure_count) in [(Writes::Set, 1), (Writes::Add, 2), (Writes::AddOnce, 2)] {
-        let mut sandbox = Sandbox::new(Family::PAPER);
+        let mut sandbox = Sandbox::new(Family::Classic);
         sandbox.add_client(writes);
         assert_eq!(sandbox.figure_count(), figure_count, "{writes:?}");
         assert_eq!(sandbox.sim().clients()[0].options().writes, Writes::Set);
@@ -62,7 +62,7 @@ fn a_counter_never_sends_the_toolbars_writes() {
 
 #[test]
 fn each_card_lists_only_the_requests_of_its_client() {
-    let mut sandbox = Sandbox::committed(Family::PAPER);
+    let mut sandbox = Sandbox::committed(Family::Classic);
     sandbox.add_client(Writes::Add);
     assert!(sandbox.card_text(1).starts_with("To see a retry,"));
     sandbox.use_card(Selected::Client(1), "Increment with retries");
@@ -76,7 +76,7 @@ fn each_card_lists_only_the_requests_of_its_client() {
 
 #[test]
 fn the_timeline_gives_an_increment_no_value() {
-    let mut sandbox = Sandbox::committed(Family::PAPER);
+    let mut sandbox = Sandbox::committed(Family::Classic);
     sandbox.add_client(Writes::Add);
     sandbox.use_card(Selected::Client(1), "Increment with retries");
     sandbox.use_card(Selected::Client(0), "Write with retries");
@@ -88,7 +88,7 @@ fn the_timeline_gives_an_increment_no_value() {
 #[test]
 fn the_loss_of_the_reply_to_a_commit_makes_the_client_retry() {
     for (writes, action) in [(Writes::Set, "Write with retries"), (Writes::Add, "Increment with retries")] {
-        let mut sandbox = Sandbox::elected(Family::PAPER);
+        let mut sandbox = Sandbox::elected(Family::Classic);
         sandbox.add_client(writes);
         sandbox.use_card(Selected::Client(1), action);
         sandbox.step_until_headline("has reached 1 node.");
@@ -110,7 +110,7 @@ fn the_loss_of_the_reply_to_a_commit_makes_the_client_retry() {
 fn a_reply_stays_while_time_passes_and_goes_with_the_next_move() {
     for request in ["Write", "Read", "Write with retries", "Read with retries"] {
         for next_move in ["Partition, 1, Split", "Crash, 1", "Force timeout, 2", "Add node"] {
-            let mut sandbox = Sandbox::committed(Family::PAPER);
+            let mut sandbox = Sandbox::committed(Family::Classic);
             sandbox.request(request);
             sandbox.click("Deliver all");
             let reply = sandbox.receipt();
@@ -135,7 +135,7 @@ fn a_request_that_outlasts_a_move_still_shows_how_it_ends() {
         ("Write with retries", "Crash, 5, Deliver all", "x = 2: saved"),
         ("Read with retries", "Crash, 5, Deliver all", "read x = 1: answered"),
     ] {
-        let mut sandbox = Sandbox::committed(Family::PAPER);
+        let mut sandbox = Sandbox::committed(Family::Classic);
         sandbox.request(request);
         sandbox.click(clicks);
         assert_eq!(sandbox.receipt(), ending);

@@ -194,7 +194,7 @@ fn a_repeated_run_gets_the_time_for_a_failover_by_timers() {
 
 #[test]
 fn a_repeated_run_gets_the_time_for_a_commit() {
-    let mut sandbox = Sandbox::elected(Family::PAPER);
+    let mut sandbox = Sandbox::elected(Family::Classic);
     sandbox.click("Write");
     sandbox.step_until("committed x = 1");
     sandbox.compare(ComparisonTarget::Protocol);
@@ -203,7 +203,7 @@ fn a_repeated_run_gets_the_time_for_a_commit() {
 
 #[test]
 fn a_run_without_moves_differs_by_its_round_of_pre_votes() {
-    let mut sandbox = Sandbox::new(Family::PAPER);
+    let mut sandbox = Sandbox::new(Family::Classic);
     sandbox.step_until_leader();
     sandbox.toggle(RunOption::PreVote);
     assert_eq!(
@@ -214,7 +214,7 @@ fn a_run_without_moves_differs_by_its_round_of_pre_votes() {
 
 #[test]
 fn a_resignation_is_named_instead_of_an_unrelated_move() {
-    let mut sandbox = Sandbox::of_size(Family::PAPER, 2);
+    let mut sandbox = Sandbox::of_size(Family::Classic, 2);
     sandbox.click("Crash, 2, Write");
     while sandbox.session().playhead_us() < 9_000_000 {
         sandbox.click("Step");
@@ -243,7 +243,7 @@ fn runs_with_the_same_results_have_headlines_about_the_same_one() {
 
 #[test]
 fn a_long_run_shows_the_first_row_that_differs_and_the_latest() {
-    let mut sandbox = Sandbox::elected(Family::PAPER);
+    let mut sandbox = Sandbox::elected(Family::Classic);
     sandbox.click("Write, Deliver all, Force timeout, 4, Deliver all, Write, Deliver all, Write, Deliver all");
     sandbox.compare(ComparisonTarget::Protocol);
     assert_eq!(sandbox.table(), ["* Next leader: node 4, forced | not yet", "x = 3: committed | committed"]);
@@ -277,7 +277,7 @@ fn no_random_move_differs_silently() {
 #[test]
 fn after_a_plain_failover_kraft_elects_a_leader_and_commits_the_next_write() {
     for is_live in [false, true] {
-        let mut sandbox = Sandbox::elected(Family::PAPER);
+        let mut sandbox = Sandbox::elected(Family::Classic);
         if is_live {
             sandbox.compare(ComparisonTarget::Protocol);
         }
@@ -307,7 +307,7 @@ fn after_a_plain_failover_kraft_elects_a_leader_and_commits_the_next_write() {
 
 #[test]
 fn the_voters_also_wait_if_the_user_steps_through_the_forced_election() {
-    let mut sandbox = Sandbox::elected(Family::PAPER);
+    let mut sandbox = Sandbox::elected(Family::Classic);
     sandbox.compare(ComparisonTarget::Protocol);
     sandbox.click("Crash, 1, Force timeout, 2");
     while sandbox.session().leader().is_none() {
@@ -319,7 +319,7 @@ fn the_voters_also_wait_if_the_user_steps_through_the_forced_election() {
 
 #[test]
 fn a_refused_pre_vote_is_the_result_while_the_leader_can_be_reached() {
-    let mut sandbox = Sandbox::elected(Family::PAPER);
+    let mut sandbox = Sandbox::elected(Family::Classic);
     sandbox.click("Force timeout, 4, Deliver all");
     sandbox.compare(ComparisonTarget::Protocol);
     assert_eq!((sandbox.compared().playhead_us(), sandbox.compared().leader()), (0, Some((ReplicaId(0), 1))));
@@ -331,7 +331,7 @@ fn a_refused_pre_vote_is_the_result_while_the_leader_can_be_reached() {
 
 #[test]
 fn a_request_never_crosses_a_wall_to_reach_a_leader() {
-    let mut sandbox = Sandbox::elected(Family::PAPER);
+    let mut sandbox = Sandbox::elected(Family::Classic);
     sandbox.click("Force timeout, 4, Deliver all, Partition, 4, Split, Write");
     sandbox.compare(ComparisonTarget::Protocol);
     let is_write = |action| matches!(action, Command::Append { .. });
@@ -343,7 +343,7 @@ fn a_request_never_crosses_a_wall_to_reach_a_leader() {
 
 #[test]
 fn every_request_to_the_leader_goes_to_the_leader_of_the_new_run() {
-    let mut sandbox = Sandbox::elected(Family::PAPER);
+    let mut sandbox = Sandbox::elected(Family::Classic);
     sandbox.click("Force timeout, 4, Deliver all, Write, Deliver all, Add node, Deliver all, Read, Deliver all");
     sandbox.use_card(Selected::Node(ReplicaId(2)), "Transfer leadership");
     sandbox.click("Deliver all");
@@ -367,7 +367,7 @@ fn a_membership_change_is_repeated_under_the_other_protocol() {
 
 #[test]
 fn a_transfer_becomes_a_resignation_in_kraft() {
-    let mut sandbox = Sandbox::elected(Family::PAPER);
+    let mut sandbox = Sandbox::elected(Family::Classic);
     sandbox.use_card(Selected::Node(ReplicaId(1)), "Transfer leadership");
     sandbox.click("Deliver all");
     sandbox.compare(ComparisonTarget::Protocol);
@@ -377,13 +377,13 @@ fn a_transfer_becomes_a_resignation_in_kraft() {
 
 #[test]
 fn a_refusal_is_named_with_its_reason_unless_the_original_was_refused_too() {
-    let mut sandbox = Sandbox::elected(Family::KAFKA);
+    let mut sandbox = Sandbox::elected(Family::KRaft);
     sandbox.click("Add node, Deliver all");
     sandbox.compare(ComparisonTarget::Protocol);
     let text = sandbox.differences();
     assert!(text.contains("fails: node 1 refuses, because it has not committed anything"), "{text}");
 
-    let mut sandbox = Sandbox::elected(Family::PAPER);
+    let mut sandbox = Sandbox::elected(Family::Classic);
     sandbox.perform(Command::Append { replica: ReplicaId(1), key: 0, value: 1, count: 1 });
     assert_eq!(sandbox.headline(), "Node 2 refused the write.");
     sandbox.compare(ComparisonTarget::Protocol);

@@ -91,7 +91,7 @@ fn every_action_of_the_toolbar_acts_respects_the_walls_and_is_one_step() {
         for msg in [ToolbarMsg::SplitVote, ToolbarMsg::TwoCandidates, ToolbarMsg::Tie, ToolbarMsg::Use(NodeTool::Read)]
         {
             if sandbox.visit.page.context().is_unavailable(msg) {
-                assert_eq!((family, msg), (Family::PAPER.other(), ToolbarMsg::Use(NodeTool::Read)));
+                assert_eq!((family, msg), (Family::Classic.other(), ToolbarMsg::Use(NodeTool::Read)));
                 continue;
             }
             let press = |sandbox: &mut Sandbox| _ = sandbox.visit.send(Effect::Toolbar(msg));
@@ -131,7 +131,7 @@ fn a_tie_is_described_by_its_election_and_not_by_the_delays_that_arrange_it() {
 
 #[test]
 fn a_delivery_to_a_crashed_node_is_described_instead_of_an_earlier_change() {
-    let mut sandbox = troubled(Family::PAPER);
+    let mut sandbox = troubled(Family::Classic);
     let is_for_node_4 = |message: &Selected| matches!(message, Selected::Message((_, ReplicaId(3), ..)));
     sandbox.use_card(messages(sandbox.sim()).into_iter().find(is_for_node_4).unwrap(), "Deliver");
     assert_eq!(line_below_headline(&sandbox), "Node 4 is down, so the message is lost.");

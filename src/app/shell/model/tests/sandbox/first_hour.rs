@@ -27,11 +27,11 @@ const ELECTED: &[&str] = &["Force timeout, 1", "Deliver all"];
 const COMMITTED: &[&str] = &["Force timeout, 1", "Deliver all", "Write", "Deliver all"];
 
 const fn in_raft(title: &'static str, setup: &'static [&'static str], presses: &'static [&'static str]) -> Scene {
-    Scene { title, family: Family::PAPER, setup, presses }
+    Scene { title, family: Family::Classic, setup, presses }
 }
 
 const fn in_kraft(title: &'static str, setup: &'static [&'static str], presses: &'static [&'static str]) -> Scene {
-    Scene { title, family: Family::KAFKA, setup, presses }
+    Scene { title, family: Family::KRaft, setup, presses }
 }
 
 #[rustfmt::skip]

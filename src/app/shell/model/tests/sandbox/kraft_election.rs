@@ -12,7 +12,7 @@ use crate::decision::Outcome;
 impl Sandbox {
     /// With Raft's usual seed, several nodes reject a Fetch during the first election.
     fn with_rejected_fetches() -> Self {
-        Self::linked(&with_protocol(&Run::newcomer(), Family::KAFKA))
+        Self::linked(&with_protocol(&Run::newcomer(), Family::KRaft))
     }
 
     fn is_at_rejected_request(&self) -> bool {
@@ -44,19 +44,23 @@ impl Sandbox {
         let scene = page.scene.as_ref().unwrap();
         let (layout, details) = (SceneLayout::new(scene, &area, &[]), message_details(page, None));
         let arrows = Arrows::new(scene, &layout, &details, self.session().playhead_us(), &Arrows::default()).arrows;
-        arrows.iter().filter(|arrow| !arrow.recedes).map(|arrow| arrow.flight.rpc_name().to_owned()).collect()
+        arrows
+            .iter()
+            .filter(|arrow| !arrow.recedes)
+            .filter_map(|arrow| Some(arrow.flight.rpc?.name().to_owned()))
+            .collect()
     }
 }
 
 #[test]
 fn the_usual_cluster_elects_a_leader_without_a_rival_and_switches_back_to_the_usual_one() {
-    let mut sandbox = Sandbox::new(Family::KAFKA);
+    let mut sandbox = Sandbox::new(Family::KRaft);
     sandbox.click(&["Step"; 10].join(", "));
     let names = sandbox.step_names();
     assert_eq!(names.last().unwrap(), "Node 1 won the election");
     assert_eq!(names.iter().filter(|name| name.ends_with("timed out")).count(), 1);
 
-    sandbox.visit.send(PageMsg::SwitchProtocol(Family::PAPER));
+    sandbox.visit.send(PageMsg::SwitchProtocol(Family::Classic));
     assert_eq!(sandbox.visit.page.cluster_for_new_run(), Run::newcomer());
 }
 
@@ -64,7 +68,7 @@ fn the_usual_cluster_elects_a_leader_without_a_rival_and_switches_back_to_the_us
 fn a_cluster_of_the_users_choice_keeps_its_seed_in_both_protocols() {
     for run in [Run::newcomer().at_start(99), Run::newcomer().resized(3)] {
         let mut sandbox = Sandbox::linked(&run.clone().into_new_run());
-        for family in [Family::KAFKA, Family::PAPER] {
+        for family in [Family::KRaft, Family::Classic] {
             sandbox.visit.send(PageMsg::SwitchProtocol(family));
             assert_eq!(sandbox.session().base().seed, run.seed);
         }

@@ -74,7 +74,7 @@ impl Sandbox {
     }
 
     fn figure_8() -> Self {
-        let mut sandbox = Self::elected(Family::PAPER);
+        let mut sandbox = Self::elected(Family::Classic);
         sandbox.click(&FIGURE_8.join(", "));
         sandbox
     }

@@ -22,7 +22,7 @@ fn has_step(sandbox: &Sandbox, text: &str) -> bool {
 #[test]
 fn a_read_in_a_healthy_cluster_returns_and_the_steps_explain_the_no_op() {
     for node in [1, 3] {
-        let mut sandbox = Sandbox::elected(Family::PAPER);
+        let mut sandbox = Sandbox::elected(Family::Classic);
         assert_eq!(no_op_count(&sandbox, 1), 0);
         sandbox.click(&format!("Read, {node}, Cancel, Deliver all"));
         assert!(is_read_answered(&sandbox), "at node {node}");
@@ -34,7 +34,7 @@ fn a_read_in_a_healthy_cluster_returns_and_the_steps_explain_the_no_op() {
 
 #[test]
 fn a_leader_with_a_write_of_its_own_appends_no_no_op() {
-    let mut sandbox = Sandbox::elected(Family::PAPER);
+    let mut sandbox = Sandbox::elected(Family::Classic);
     sandbox.click("Write, Read, 1, Cancel, Deliver all");
     assert_eq!((is_read_answered(&sandbox), no_op_count(&sandbox, 1)), (true, 0));
 }
@@ -42,12 +42,12 @@ fn a_leader_with_a_write_of_its_own_appends_no_no_op() {
 #[test]
 fn a_node_can_be_added_or_removed_before_any_write() {
     let voters = |sandbox: &Sandbox| sandbox.sim().replica(ReplicaId(0)).unwrap().votes().voters.all().len();
-    let mut sandbox = Sandbox::elected(Family::PAPER);
+    let mut sandbox = Sandbox::elected(Family::Classic);
     sandbox.click("Add node, Deliver all");
     assert_eq!((voters(&sandbox), no_op_count(&sandbox, 1)), (6, 1));
     assert!(has_step(&sandbox, "appends a no-op: a membership change needs"), "{:?}", sandbox.step_names());
 
-    let mut sandbox = Sandbox::elected(Family::PAPER);
+    let mut sandbox = Sandbox::elected(Family::Classic);
     let nodes = ReplicaSet::only(ReplicaId(4));
     sandbox.visit.send(Effect::perform([Command::ChangeMembers {
         replica: ReplicaId(0),
@@ -61,8 +61,8 @@ fn a_node_can_be_added_or_removed_before_any_write() {
 
 #[test]
 fn every_way_to_a_new_sandbox_turns_the_no_op_on_and_a_stored_run_keeps_its_rules() {
-    let mut sandbox = Sandbox::new(Family::KAFKA);
-    sandbox.visit.send(PageMsg::SwitchProtocol(Family::PAPER));
+    let mut sandbox = Sandbox::new(Family::KRaft);
+    sandbox.visit.send(PageMsg::SwitchProtocol(Family::Classic));
     assert!(sandbox.session().base().protocol.has_no_op_on_demand());
 
     let mut stored = Sandbox::without_no_ops();
@@ -78,5 +78,5 @@ fn the_manual_gives_the_scenario_of_a_new_sandbox() {
     let manual = std::fs::read_to_string("docs/reference/api.md").unwrap();
     let section = manual.split_once("### The page's cluster").unwrap().1;
     let (scenario, _) = section.split_once("```json").unwrap().1.split_once("```").unwrap();
-    assert_eq!(&Run::from_json(scenario).unwrap(), Sandbox::new(Family::PAPER).session().base());
+    assert_eq!(&Run::from_json(scenario).unwrap(), Sandbox::new(Family::Classic).session().base());
 }

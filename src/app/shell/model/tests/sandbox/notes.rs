@@ -32,7 +32,7 @@ impl Sandbox {
 
 #[test]
 fn a_note_leaves_the_picture_the_headline_and_the_steps_as_they_are() {
-    let mut sender = Sandbox::elected(Family::PAPER);
+    let mut sender = Sandbox::elected(Family::Classic);
     sender.click(STALE_READ);
     let (plain, noted) = (sender.recipient(""), sender.recipient(NOTE));
     assert_eq!((plain.caption(), noted.caption()), (None, Some(NOTE.to_owned())));
@@ -54,7 +54,7 @@ fn a_note_leaves_the_picture_the_headline_and_the_steps_as_they_are() {
 
 #[test]
 fn a_note_reveals_nothing_of_the_future_until_its_result_is_played() {
-    let mut sender = Sandbox::elected(Family::PAPER);
+    let mut sender = Sandbox::elected(Family::Classic);
     sender.click("Crash, 1");
     let moment = sender.session().position();
     sender.click("Force timeout, 4, Deliver all");
@@ -79,7 +79,7 @@ fn a_note_reveals_nothing_of_the_future_until_its_result_is_played() {
 
 #[test]
 fn a_note_that_is_shown_to_a_class_is_a_caption_too() {
-    let mut sender = Sandbox::elected(Family::PAPER);
+    let mut sender = Sandbox::elected(Family::Classic);
     sender.click(STALE_READ);
     sender.type_note(NOTE);
     sender.visit.send(Effect::AskLive);
@@ -101,7 +101,7 @@ fn the_sender_decides_whether_the_answer_is_hidden() {
         ("Predict the winner.", Some(true), true),
         ("Who wins? Node 4 does.", Some(false), false),
     ] {
-        let mut sender = Sandbox::elected(Family::PAPER);
+        let mut sender = Sandbox::elected(Family::Classic);
         sender.visit.send(Effect::SetNote(AuthorNote { text: text.to_owned(), hiding_choice }));
         let sharing = sender.visit.page.sharing().unwrap();
         assert_eq!(sharing.note.hides_answer(), is_hidden, "{text}");
@@ -117,14 +117,14 @@ fn the_sender_decides_whether_the_answer_is_hidden() {
 
 #[test]
 fn an_older_link_goes_by_any_question_mark() {
-    let mut run = Sandbox::elected(Family::PAPER).session().run();
+    let mut run = Sandbox::elected(Family::Classic).session().run();
     run.chapters.push(Chapter { position: run.position, text: "example.org/raft?week=3".into(), ..Chapter::default() });
     assert!(Sandbox::linked(&run).visit.page.context().has_open_question());
 }
 
 #[test]
 fn a_long_question_arrives_whole_or_is_refused() {
-    let mut sender = Sandbox::elected(Family::PAPER);
+    let mut sender = Sandbox::elected(Family::Classic);
     let longest = format!("{}?", "字".repeat(NOTE_CHARS_MAX - 1));
     assert_eq!(sender.recipient(&longest).visit.page.context().question().unwrap().text, longest);
     sender.type_note(&format!("Is {longest}"));
@@ -133,7 +133,7 @@ fn a_long_question_arrives_whole_or_is_refused() {
 
 #[test]
 fn nothing_predicts_the_result_that_follows_a_note() {
-    let mut sender = Sandbox::elected(Family::PAPER);
+    let mut sender = Sandbox::elected(Family::Classic);
     sender.click("Crash, 1");
     let mut recipient = sender.recipient("Predict the winner.");
     let has_outcomes = |sandbox: &mut Sandbox| {

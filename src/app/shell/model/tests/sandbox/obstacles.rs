@@ -1,12 +1,12 @@
 //! A blocked request is never told as progress, and the headline, the hint and *Why?* name the same obstacles.
 
 use super::*;
-use crate::raft::{MemberChange, StateMachineRequest};
+use crate::raft::{MemberChange, Rpc, StateMachineRequest};
 use crate::sim::{Command, DeliveryKey};
 
 impl Sandbox {
-    fn flight_of(&self, rpc: &str) -> DeliveryKey {
-        self.sim().flights().find(|(_, flight)| flight.message.summary().kind.rpc() == Some(rpc)).expect(rpc).0
+    fn flight_of(&self, rpc: Rpc) -> DeliveryKey {
+        self.sim().flights().find(|(_, flight)| flight.message.summary().kind.rpc() == Some(rpc)).expect(rpc.name()).0
     }
 
     fn deliver_flight(&mut self, key: DeliveryKey) {
@@ -56,7 +56,7 @@ fn a_removal_behind_a_partition_is_not_called_done() {
 
 #[test]
 fn a_removal_is_under_way_until_it_is_committed() {
-    let mut sandbox = Sandbox::committed(Family::PAPER);
+    let mut sandbox = Sandbox::committed(Family::Classic);
     sandbox.change_members(MemberChange::Remove, &[5]);
     assert_eq!(sandbox.headline(), "Node 5 is being removed from the voters.");
     sandbox.click("Deliver all");
@@ -65,13 +65,13 @@ fn a_removal_is_under_way_until_it_is_committed() {
 
 #[test]
 fn a_read_whose_index_is_dropped_waits_for_good() {
-    let mut sandbox = Sandbox::committed(Family::PAPER);
+    let mut sandbox = Sandbox::committed(Family::Classic);
     sandbox.read_at(3);
     while !sandbox.headline().contains("has confirmed") {
         let (key, _) = sandbox.sim().flights().next().unwrap();
         sandbox.deliver_flight(key);
     }
-    let DeliveryKey { from, to, number, is_copy, .. } = sandbox.flight_of("ReadIndex");
+    let DeliveryKey { from, to, number, is_copy, .. } = sandbox.flight_of(Rpc::ReadIndex);
     sandbox.perform(Command::Drop { from, to, number, is_copy });
     for _ in 0..2 {
         assert_eq!(
@@ -89,7 +89,7 @@ fn a_read_whose_index_is_dropped_waits_for_good() {
 
 #[test]
 fn a_read_at_an_isolated_follower_names_the_partition_also_once_it_is_refused() {
-    let mut sandbox = Sandbox::committed(Family::PAPER);
+    let mut sandbox = Sandbox::committed(Family::Classic);
     sandbox.click("Partition, 3, Split");
     sandbox.read_at(3);
     assert_eq!(
@@ -103,7 +103,7 @@ fn a_read_at_an_isolated_follower_names_the_partition_also_once_it_is_refused() 
 
 #[test]
 fn a_read_at_a_paused_leader_names_the_pause() {
-    let mut sandbox = Sandbox::committed(Family::PAPER);
+    let mut sandbox = Sandbox::committed(Family::Classic);
     sandbox.click("Read");
     sandbox.perform(Command::Pause { replica: ReplicaId(0) });
     sandbox.deliver_wave();
@@ -124,7 +124,7 @@ fn a_read_that_lacks_an_entry_and_a_majority_names_both() {
 
 #[test]
 fn a_transfer_that_is_given_up_keeps_its_cause() {
-    let mut sandbox = Sandbox::committed(Family::PAPER);
+    let mut sandbox = Sandbox::committed(Family::Classic);
     sandbox.click("Crash, 3");
     sandbox.perform(Command::Transfer { replica: ReplicaId(0), to: Some(ReplicaId(2)) });
     sandbox.play_until("gave up");
@@ -133,7 +133,7 @@ fn a_transfer_that_is_given_up_keeps_its_cause() {
 
 #[test]
 fn a_kraft_leader_gives_up_adding_a_crashed_observer() {
-    let mut sandbox = Sandbox::committed(Family::KAFKA);
+    let mut sandbox = Sandbox::committed(Family::KRaft);
     sandbox.change_members(MemberChange::Remove, &[5]);
     sandbox.click("Deliver all, Crash, 5");
     sandbox.change_members(MemberChange::Add, &[5]);
@@ -144,7 +144,7 @@ fn a_kraft_leader_gives_up_adding_a_crashed_observer() {
 
 #[test]
 fn a_doomed_write_outlasts_a_lost_pre_vote() {
-    let mut sandbox = Sandbox::committed(Family::KAFKA);
+    let mut sandbox = Sandbox::committed(Family::KRaft);
     sandbox.click("Partition, 1, Split, Write");
     sandbox.play_until("will be lost");
     sandbox.click("Heal");
@@ -157,14 +157,14 @@ fn a_doomed_write_outlasts_a_lost_pre_vote() {
 
 #[test]
 fn a_forced_timeout_is_not_hidden_by_an_open_write() {
-    let mut sandbox = Sandbox::committed(Family::KAFKA);
+    let mut sandbox = Sandbox::committed(Family::KRaft);
     sandbox.click("Write, Force timeout, 3");
     assert!(sandbox.headline().starts_with("Node 3 has "), "{}", sandbox.statement());
 }
 
 #[test]
 fn a_step_down_is_not_hidden_by_an_older_defeat() {
-    let mut sandbox = Sandbox::committed(Family::PAPER);
+    let mut sandbox = Sandbox::committed(Family::Classic);
     sandbox.click("Partition, 4, Split, Force timeout, 4, Heal");
     assert_eq!(sandbox.headline(), "Node 4 cannot win term 2.");
     while sandbox.session().leader().is_some() {
@@ -175,14 +175,14 @@ fn a_step_down_is_not_hidden_by_an_older_defeat() {
 
 #[test]
 fn a_verdict_names_the_effect_that_was_tested() {
-    let mut sandbox = Sandbox::committed(Family::PAPER);
+    let mut sandbox = Sandbox::committed(Family::Classic);
     sandbox.click("Crash, 1, Force timeout, 3, Deliver all");
     sandbox.assert_answer(&["Why was node 3 elected?", "would suffice alone to end node 1’s leadership of term 1"]);
 }
 
 #[test]
 fn a_dropped_message_is_one_item_with_its_own_name() {
-    let mut sandbox = Sandbox::committed(Family::PAPER);
+    let mut sandbox = Sandbox::committed(Family::Classic);
     sandbox.use_card(Selected::Node(ReplicaId(2)), "Transfer leadership");
     sandbox.click("Drop all");
     let answer = sandbox.answer();
@@ -192,7 +192,7 @@ fn a_dropped_message_is_one_item_with_its_own_name() {
 
 #[test]
 fn a_retry_in_kraft_explains_both_commits() {
-    let mut sandbox = Sandbox::elected(Family::KAFKA);
+    let mut sandbox = Sandbox::elected(Family::KRaft);
     sandbox.use_card(Selected::Client(0), "Write with retries");
     sandbox.step_until("committed x = 1");
     while sandbox.sim().flights().all(|(key, _)| key.to.0 < sandbox.sim().replicas()) {
@@ -213,10 +213,10 @@ fn a_retry_in_kraft_explains_both_commits() {
 
 #[test]
 fn a_vote_from_an_earlier_term_gets_a_callout() {
-    let mut sandbox = Sandbox::new(Family::PAPER);
+    let mut sandbox = Sandbox::new(Family::Classic);
     sandbox.click("Force timeout, 1");
     sandbox.deliver_wave();
-    let vote = sandbox.flight_of("RequestVote");
+    let vote = sandbox.flight_of(Rpc::RequestVote);
     sandbox.click("Force timeout, 1");
     sandbox.deliver_flight(vote);
     assert!(sandbox.quotation().contains("It’s about the election for term 1, but I’m already in term 2."));
@@ -224,9 +224,9 @@ fn a_vote_from_an_earlier_term_gets_a_callout() {
 
 #[test]
 fn overtaken_entries_get_a_callout() {
-    let mut sandbox = Sandbox::elected(Family::PAPER);
+    let mut sandbox = Sandbox::elected(Family::Classic);
     sandbox.click("Write");
-    let old = sandbox.flight_of("AppendEntries");
+    let old = sandbox.flight_of(Rpc::AppendEntries);
     let DeliveryKey { from, to, number, is_copy, .. } = old;
     sandbox.perform(Command::SetHeld { from, to, number, is_copy, is_held: true });
     sandbox.click("Write");

@@ -4,6 +4,7 @@ use super::*;
 use crate::app::common::view::options::RunOption;
 use crate::app::panels::new_cluster::model::settings::{Draft, Kind, fields};
 use crate::app::stage::saved_runs::model::current::RunsMsg;
+use crate::raft::Rule;
 use crate::report::wording::{language, switch_language};
 use crate::sim::Command;
 
@@ -35,7 +36,7 @@ impl Sandbox {
 
 #[test]
 fn pre_vote_keeps_a_rejoining_node_from_deposing_the_leader_and_can_be_taken_back() {
-    let mut sandbox = Sandbox::elected(Family::PAPER);
+    let mut sandbox = Sandbox::elected(Family::Classic);
     sandbox.click(REJOIN);
     let original = sandbox.session().run();
     assert_eq!(sandbox.session().leader(), Some((ReplicaId(3), 4)));
@@ -53,7 +54,7 @@ fn pre_vote_keeps_a_rejoining_node_from_deposing_the_leader_and_can_be_taken_bac
 
 #[test]
 fn kraft_without_pre_vote_lets_a_rejoining_node_depose_the_leader() {
-    let mut sandbox = Sandbox::elected(Family::KAFKA);
+    let mut sandbox = Sandbox::elected(Family::KRaft);
     sandbox.click(REJOIN);
     assert_eq!(sandbox.session().leader(), Some((ReplicaId(0), 1)));
     sandbox.toggle(RunOption::PreVote);
@@ -63,8 +64,8 @@ fn kraft_without_pre_vote_lets_a_rejoining_node_depose_the_leader() {
 
 #[test]
 fn changing_an_option_twice_gives_the_same_run() {
-    for &option in RunOption::all_of(Family::PAPER) {
-        let mut sandbox = Sandbox::committed(Family::PAPER);
+    for &option in RunOption::all_of(Family::Classic) {
+        let mut sandbox = Sandbox::committed(Family::Classic);
         sandbox.click("Add node, Deliver all, Crash, 3, Write, Deliver all, Step, Read, Deliver all");
         let (values, headline) = (sandbox.values(6), sandbox.headline());
         sandbox.toggle(option);
@@ -77,7 +78,7 @@ fn changing_an_option_twice_gives_the_same_run() {
 
 #[test]
 fn an_option_that_makes_no_difference_says_so() {
-    let mut sandbox = Sandbox::committed(Family::PAPER);
+    let mut sandbox = Sandbox::committed(Family::Classic);
     sandbox.toggle(RunOption::CheckQuorum);
     assert_eq!(
         sandbox.differences(),
@@ -91,7 +92,7 @@ fn an_option_that_makes_no_difference_says_so() {
 
 #[test]
 fn the_note_on_an_option_covers_the_whole_run_and_follows_the_language() {
-    let mut sandbox = Sandbox::elected(Family::PAPER);
+    let mut sandbox = Sandbox::elected(Family::Classic);
     let early_position = sandbox.session().position();
     sandbox.click(REJOIN);
     sandbox.go_to(early_position);
@@ -107,7 +108,7 @@ fn the_note_on_an_option_covers_the_whole_run_and_follows_the_language() {
 
 #[test]
 fn back_to_the_original_run_takes_back_several_options() {
-    let mut sandbox = Sandbox::elected(Family::PAPER);
+    let mut sandbox = Sandbox::elected(Family::Classic);
     sandbox.click(REJOIN);
     let original = sandbox.session().run();
     for option in [RunOption::PreVote, RunOption::NoOp, RunOption::CheckQuorum, RunOption::LocalReads] {
@@ -121,7 +122,7 @@ fn back_to_the_original_run_takes_back_several_options() {
 
 #[test]
 fn check_quorum_replaces_a_leader_that_receives_nothing() {
-    let mut sandbox = Sandbox::elected(Family::PAPER);
+    let mut sandbox = Sandbox::elected(Family::Classic);
     sandbox.make_deaf(ReplicaId(0));
     sandbox.click("Write");
     sandbox.wait_a_minute();
@@ -132,7 +133,7 @@ fn check_quorum_replaces_a_leader_that_receives_nothing() {
 
 #[test]
 fn pre_vote_protects_a_leader_from_a_node_that_receives_nothing() {
-    let mut sandbox = Sandbox::elected(Family::PAPER);
+    let mut sandbox = Sandbox::elected(Family::Classic);
     sandbox.make_deaf(ReplicaId(4));
     sandbox.wait_a_minute();
     assert!(sandbox.sim().status(ReplicaId(4)).unwrap().epoch > 5);
@@ -142,7 +143,7 @@ fn pre_vote_protects_a_leader_from_a_node_that_receives_nothing() {
 
 #[test]
 fn a_timeout_that_comes_too_early_says_that_time_must_pass() {
-    let mut sandbox = Sandbox::elected(Family::KAFKA);
+    let mut sandbox = Sandbox::elected(Family::KRaft);
     sandbox.click("Crash, 1, Force timeout, 2");
     assert_eq!(sandbox.advice(), "");
     sandbox.click("Deliver all");
@@ -184,7 +185,7 @@ fn each_option_of_all_settings_starts_a_run_whose_stage_names_it() {
 #[test]
 fn lease_reads_come_and_go_with_check_quorum() {
     let base = Run::newcomer();
-    let index_of = |name| fields(Family::PAPER).position(|field| field.path.ends_with(name)).unwrap();
+    let index_of = |name| fields(Family::Classic).position(|field| field.path.ends_with(name)).unwrap();
     let lease = language().setting_options("protocol.classic.reads").iter().position(|&name| name == "lease").unwrap();
     let form = Draft::of_run(&base).with_text(index_of(".reads"), lease.to_string());
     assert_eq!(form.with_text(index_of(".check_quorum"), false.to_string()), Draft::of_run(&base));
@@ -198,6 +199,6 @@ fn lease_reads_come_and_go_with_check_quorum() {
 #[test]
 fn a_run_that_is_not_raft_is_not_also_called_raft_with_an_option() {
     let mut run = RunOption::PreVote.toggled_in(&Run::newcomer());
-    run.protocol.switch("one_vote", /* is_on */ false);
+    run.protocol.switch(Rule::OneVote, /* is_on */ false);
     assert_eq!(Sandbox::linked(&run).stage_notice(), "not Raft: 1 rule disabled\nwith PreVote");
 }

@@ -28,7 +28,7 @@ impl Sandbox {
 
 #[test]
 fn a_read_is_one_attempt_at_the_leader_and_the_client_shows_its_value() {
-    let mut sandbox = Sandbox::committed(Family::PAPER);
+    let mut sandbox = Sandbox::committed(Family::Classic);
     sandbox.click("Read");
     assert_eq!(sandbox.receipt(), "read x: waiting");
     sandbox.click("Deliver all");
@@ -52,7 +52,7 @@ fn without_no_ops_a_read_under_a_new_leader_says_that_a_write_releases_it() {
 
 #[test]
 fn an_old_leader_cannot_answer_a_read_unless_reads_are_local() {
-    let mut sandbox = Sandbox::committed(Family::PAPER);
+    let mut sandbox = Sandbox::committed(Family::Classic);
     sandbox.click(TWO_LEADERS);
     sandbox.click("Read, 1");
     assert_eq!(sandbox.receipt(), "read x: waiting");
@@ -71,7 +71,7 @@ fn an_old_leader_cannot_answer_a_read_unless_reads_are_local() {
 
 #[test]
 fn a_read_with_retries_shows_its_value_too() {
-    let mut sandbox = Sandbox::committed(Family::PAPER);
+    let mut sandbox = Sandbox::committed(Family::Classic);
     sandbox.use_card(Selected::Client(0), "Read with retries");
     sandbox.click("Deliver all");
     assert_eq!(sandbox.receipt(), "read x = 1: answered");
@@ -134,10 +134,10 @@ fn add_node_names_what_must_come_first_instead_of_doing_it() {
 #[test]
 fn a_laptop_shows_five_entries_without_a_fold() {
     for (family, clicks) in [
-        (Family::PAPER, "Write, Write, Write, Write, Deliver all"),
-        (Family::PAPER, "Add node, Deliver all, Write, Write, Deliver all, Add node, Deliver all"),
-        (Family::PAPER, "Write, Write, Write, Write, Deliver all, Add node"),
-        (Family::KAFKA, "Add node, Deliver all"),
+        (Family::Classic, "Write, Write, Write, Write, Deliver all"),
+        (Family::Classic, "Add node, Deliver all, Write, Write, Deliver all, Add node, Deliver all"),
+        (Family::Classic, "Write, Write, Write, Write, Deliver all, Add node"),
+        (Family::KRaft, "Add node, Deliver all"),
     ] {
         let mut sandbox = Sandbox::committed(family);
         sandbox.click(clicks);
@@ -148,7 +148,7 @@ fn a_laptop_shows_five_entries_without_a_fold() {
 
 #[test]
 fn a_snapshot_is_a_block_with_its_content() {
-    let mut sandbox = Sandbox::committed(Family::PAPER);
+    let mut sandbox = Sandbox::committed(Family::Classic);
     sandbox.click("Write, Deliver all");
     sandbox.perform(Command::TakeSnapshot { replica: ReplicaId(0) });
     let table = sandbox.laptop_table();
@@ -158,7 +158,7 @@ fn a_snapshot_is_a_block_with_its_content() {
 
 #[test]
 fn a_fetch_waits_at_the_leader_until_a_record_answers_it() {
-    let mut sandbox = Sandbox::elected(Family::KAFKA);
+    let mut sandbox = Sandbox::elected(Family::KRaft);
     let waiting_count = |sandbox: &Sandbox| {
         let badges = sandbox.visit.page.source().badges(Side::Main);
         badges.iter().filter(|badges| badges.fetch_waits_at == Some(ReplicaId(0))).count()
@@ -172,7 +172,7 @@ fn a_fetch_waits_at_the_leader_until_a_record_answers_it() {
 
 #[test]
 fn an_arrow_blocks_its_link_and_heal_removes_the_block() {
-    let mut sandbox = Sandbox::elected(Family::PAPER);
+    let mut sandbox = Sandbox::elected(Family::Classic);
     sandbox.click("Write");
     let (key, _) = sandbox.sim().flights().find(|(key, _)| key.to == ReplicaId(1)).unwrap();
     sandbox.use_card(Selected::Message((key.from, key.to, key.number, key.is_copy)), "Block link");
@@ -186,7 +186,7 @@ fn an_arrow_blocks_its_link_and_heal_removes_the_block() {
 
 #[test]
 fn restart_asks_for_a_node_only_if_several_are_down() {
-    let mut sandbox = Sandbox::elected(Family::PAPER);
+    let mut sandbox = Sandbox::elected(Family::Classic);
     sandbox.click("Crash, 2, Crash, 3, Restart");
     let unsuitable_nodes: Vec<_> = sandbox.visit.page.context().unsuitable_nodes().iter().map(|id| id.0 + 1).collect();
     assert_eq!(unsuitable_nodes, [1, 4, 5]);
@@ -214,7 +214,7 @@ fn every_released_link_can_be_narrated_and_drawn() {
 
 #[test]
 fn spare_nodes_start_outside_the_configuration_and_join_by_joint_consensus() {
-    let mut sandbox = Sandbox::committed(Family::PAPER);
+    let mut sandbox = Sandbox::committed(Family::Classic);
     sandbox.visit.send(Effect::Show(Overlay::Membership));
     for _ in 0..2 {
         sandbox.visit.send(Effect::Toolbar(ToolbarMsg::AddSpareNode));
@@ -231,9 +231,9 @@ fn spare_nodes_start_outside_the_configuration_and_join_by_joint_consensus() {
 #[test]
 fn the_picture_and_the_table_have_the_same_word_for_a_node_without_a_vote() {
     for (family, how, word) in [
-        (Family::PAPER, MemberChange::Remove, "spare"),
-        (Family::PAPER, MemberChange::Learn, "learner"),
-        (Family::KAFKA, MemberChange::Remove, "observer"),
+        (Family::Classic, MemberChange::Remove, "spare"),
+        (Family::Classic, MemberChange::Learn, "learner"),
+        (Family::KRaft, MemberChange::Remove, "observer"),
     ] {
         let (mut sandbox, id) = (Sandbox::committed(family), ReplicaId(4));
         sandbox.perform(Command::ChangeMembers {

@@ -15,7 +15,7 @@ const NOTE: &str = "A majority is enough.";
 
 /// The fragment of a link to the run of these clicks, with a text at a position or else at its end.
 fn link(clicks: &str, text: &str, position: Option<u64>) -> String {
-    let mut author = Sandbox::new(Family::PAPER);
+    let mut author = Sandbox::new(Family::Classic);
     author.click(clicks);
     author.go_to(position.unwrap_or_else(|| author.session().position()));
     let mut run = author.session().run();

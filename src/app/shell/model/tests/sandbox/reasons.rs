@@ -52,25 +52,25 @@ fn change_members(how: MemberChange, node: u8) -> Command {
 fn a_move_is_answered_with_its_result_and_at_most_one_reason() {
     let mut differences = Vec::new();
     for (family, clicks, text) in [
-        (Family::PAPER, "Crash, 5", "Node 1 is the leader in term 1. It still has a majority without node 5."),
+        (Family::Classic, "Crash, 5", "Node 1 is the leader in term 1. It still has a majority without node 5."),
         (
-            Family::PAPER,
+            Family::Classic,
             "Partition, 4, 5, Split",
             "Node 1 is the leader in term 1. It still has a majority without nodes 4 and 5.",
         ),
-        (Family::PAPER, "Partition, 1, Split", "Node 1 still leads, but cannot reach a majority."),
-        (Family::PAPER, "Crash, 1, Restart, 1", "There is no leader."),
+        (Family::Classic, "Partition, 1, Split", "Node 1 still leads, but cannot reach a majority."),
+        (Family::Classic, "Crash, 1, Restart, 1", "There is no leader."),
         (
-            Family::PAPER,
+            Family::Classic,
             "Force timeout, 2, Deliver all",
             "Node 2 is the new leader. Its later term has deposed node 1.",
         ),
         (
-            Family::PAPER,
+            Family::Classic,
             "Partition, 1, Split, Write, Crash, 1, Force timeout, 2, Deliver all, Write, Deliver all",
             "x = 2 is committed. A majority has it, although node 1 is down.",
         ),
-        (Family::KAFKA, "Write, Deliver all", "x = 1 is committed. A majority has it."),
+        (Family::KRaft, "Write, Deliver all", "x = 1 is committed. A majority has it."),
     ] {
         let mut sandbox = Sandbox::elected(family);
         sandbox.click(clicks);
@@ -83,7 +83,7 @@ fn a_move_is_answered_with_its_result_and_at_most_one_reason() {
 
 #[test]
 fn a_failover_ends_without_the_rule_on_earlier_terms() {
-    let mut sandbox = Sandbox::committed(Family::PAPER);
+    let mut sandbox = Sandbox::committed(Family::Classic);
     sandbox.click("Crash, 1, Force timeout, 2, Deliver all");
     assert_eq!(sandbox.text(), "Node 2 is the new leader. A majority voted for it in term 2.");
     assert!(sandbox.visit.page.context().callout.is_none());
@@ -91,20 +91,20 @@ fn a_failover_ends_without_the_rule_on_earlier_terms() {
 
 #[test]
 fn a_defeat_is_announced_once_the_votes_show_it() {
-    let mut sandbox = Sandbox::elected(Family::PAPER);
+    let mut sandbox = Sandbox::elected(Family::Classic);
     sandbox.click("Crash, 5, Write, Deliver all, Restart, 5, Force timeout, 5");
     assert_eq!(sandbox.text(), "Node 5 is a candidate with 1 vote. It needs 3 to win.");
     sandbox.click("Deliver all");
     assert_eq!(sandbox.text(), "Node 5 cannot win term 2. Too many voters have more up-to-date logs.");
 
-    let mut sandbox = Sandbox::new(Family::PAPER);
+    let mut sandbox = Sandbox::new(Family::Classic);
     sandbox.click("Force timeout, 2, Drop all");
     assert_eq!(sandbox.headline(), "Node 2 cannot win term 1.");
 }
 
 #[test]
 fn a_repeated_vote_counts_once() {
-    let mut sandbox = Sandbox::new(Family::PAPER);
+    let mut sandbox = Sandbox::new(Family::Classic);
     sandbox.click("Force timeout, 1");
     sandbox.deliver(1, 2);
     sandbox.duplicate(2, 1);
@@ -115,7 +115,7 @@ fn a_repeated_vote_counts_once() {
 
 #[test]
 fn a_leader_cannot_commit_without_the_acknowledgements() {
-    let mut sandbox = Sandbox::elected(Family::PAPER);
+    let mut sandbox = Sandbox::elected(Family::Classic);
     sandbox.click("Write");
     (2..=5).for_each(|follower| sandbox.deliver(1, follower));
     sandbox.drop_messages(|verdict| verdict != Verdict::Request);
@@ -132,7 +132,7 @@ fn a_refused_move_is_a_result_with_its_reason() {
         (vec![write(1)], "Node 2 refused the write. It is not the leader."),
         (vec![transfer, write(0)], "Node 1 refused the request. It is transferring its leadership to node 2."),
     ] {
-        let mut sandbox = Sandbox::committed(Family::PAPER);
+        let mut sandbox = Sandbox::committed(Family::Classic);
         commands.into_iter().for_each(|command| sandbox.perform(command));
         assert_eq!(sandbox.text(), text);
     }
@@ -145,23 +145,23 @@ fn a_refused_move_is_a_result_with_its_reason() {
 
 #[test]
 fn a_reason_claims_nothing_of_a_node_that_is_down_cut_off_or_absent() {
-    let mut sandbox = Sandbox::elected(Family::KAFKA);
+    let mut sandbox = Sandbox::elected(Family::KRaft);
     sandbox.click("Write");
     sandbox.step_until("reached a majority");
     sandbox.click("Partition, 1, Split");
     assert!(!sandbox.text().contains("acknowledge"), "{}", sandbox.text());
 
-    let mut sandbox = Sandbox::committed(Family::PAPER);
+    let mut sandbox = Sandbox::committed(Family::Classic);
     sandbox.click("Crash, 2, Restart, 2");
     sandbox.perform(read_at(2));
     assert_eq!(sandbox.text(), "Node 2 refused the read. It does not know who the leader is.");
 
-    let mut sandbox = Sandbox::committed(Family::PAPER);
+    let mut sandbox = Sandbox::committed(Family::Classic);
     sandbox.click("Crash, 3");
     sandbox.perform(change_members(MemberChange::Learn, 3));
     assert_eq!(sandbox.headline(), "Node 3 is becoming a learner.");
 
-    let mut sole_voter = Run::of(Family::KAFKA);
+    let mut sole_voter = Run::of(Family::KRaft);
     sole_voter.replicas = 1;
     let mut sandbox = Sandbox::linked(&sole_voter);
     sandbox.click("Force timeout, 1, Write");
@@ -190,7 +190,7 @@ fn why_credits_a_lease_only_with_a_read_that_used_it() {
 
 #[test]
 fn a_hint_on_a_control_goes_once_it_has_been_followed() {
-    let mut sandbox = Sandbox::new(Family::PAPER);
+    let mut sandbox = Sandbox::new(Family::Classic);
     sandbox.click("Force timeout, 1");
     assert!(matches!(sandbox.narration_hint(), Some(Hint::Usage(_))));
     sandbox.visit.send(Effect::Perform(vec![Command::RunNow { event: sandbox.message(1, 2).into() }]));
@@ -206,7 +206,7 @@ fn a_hint_on_a_control_goes_once_it_has_been_followed() {
 
 #[test]
 fn advice_for_a_stuck_run_stays_in_both_views_and_out_of_the_headline() {
-    let mut sandbox = Sandbox::committed(Family::PAPER);
+    let mut sandbox = Sandbox::committed(Family::Classic);
     for _ in 0..2 {
         sandbox.click("Crash, 2, Crash, 3, Crash, 4");
         assert_eq!(sandbox.headline(), "New writes cannot commit.");
@@ -253,7 +253,7 @@ fn one_escape_closes_why_whatever_else_is_open() {
     use crate::app::stage::run::model::view_state::{Overlay, ViewMsg};
     let refused_press = Effect::Toolbar(ToolbarMsg::DeliverAll);
     for effect in [refused_press, Effect::View(ViewMsg::Select(Some(Selected::Node(ReplicaId(1)))))] {
-        let mut sandbox = Sandbox::elected(Family::PAPER);
+        let mut sandbox = Sandbox::elected(Family::Classic);
         sandbox.visit.send(PageMsg::Why(WhyMsg::Open));
         sandbox.visit.send(effect);
         assert_eq!(sandbox.visit.page.view_state.overlay(), Overlay::Why);

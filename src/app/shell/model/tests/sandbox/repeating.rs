@@ -217,7 +217,7 @@ fn chain_text(sandbox: &Sandbox) -> String {
 #[test]
 fn a_write_on_the_minoritys_side_is_lost_because_of_the_partition() {
     for opening in ["Partition, 1, 2, Split, Write", "Write, Partition, 1, 2, Split"] {
-        let mut sandbox = Sandbox::elected(Family::PAPER);
+        let mut sandbox = Sandbox::elected(Family::Classic);
         sandbox.click(&format!("{opening}, Deliver all, Force timeout, 4, Deliver all, Write, 4, Deliver all"));
         assert_eq!(verdict(&sandbox), (Claim::EachNeeded, vec![FactorKind::Partition]), "{opening}");
         sandbox.click("Heal, Step, Step, Step, Step, Step");
@@ -227,7 +227,7 @@ fn a_write_on_the_minoritys_side_is_lost_because_of_the_partition() {
 
 #[test]
 fn a_partition_and_its_drops_are_one_fault() {
-    let mut sandbox = Sandbox::new(Family::PAPER);
+    let mut sandbox = Sandbox::new(Family::Classic);
     sandbox.click("Force timeout, 1, Partition, 1, 2, Split, Deliver all");
     let text = chain_text(&sandbox);
     assert!(text.contains("partition") && !text.contains("are dropped"), "{text}");
@@ -260,7 +260,7 @@ fn no_verdict_rests_on_a_write_that_could_not_be_made() {
 
 #[test]
 fn a_crash_is_needed_even_though_its_node_cannot_be_wiped_without_it() {
-    let mut sandbox = Sandbox::elected(Family::PAPER);
+    let mut sandbox = Sandbox::elected(Family::Classic);
     sandbox.click("Crash, 1");
     sandbox.use_card(Selected::Node(ReplicaId(0)), "Restart with an empty disk");
     while sandbox.sim().leader().is_none() {

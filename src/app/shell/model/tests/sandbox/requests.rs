@@ -41,7 +41,7 @@ impl Sandbox {
 
 #[test]
 fn a_waiting_read_outlasts_the_next_move_and_why_names_the_partition() {
-    let mut sandbox = Sandbox::committed(Family::PAPER);
+    let mut sandbox = Sandbox::committed(Family::Classic);
     sandbox.click("Partition, 1, 2, Split, Read, Deliver all, Crash, 2");
     assert_eq!(
         sandbox.text(),
@@ -61,7 +61,7 @@ fn a_request_in_a_cluster_without_a_majority_is_the_headline_above_the_advice() 
         ("Read", "The read waits. Node 1 cannot reach a majority to confirm that it is still the leader."),
         ("Write", "x = 2 has reached 1 node. It cannot commit until 2 have it."),
     ] {
-        let mut sandbox = Sandbox::of_size(Family::PAPER, 3);
+        let mut sandbox = Sandbox::of_size(Family::Classic, 3);
         sandbox.click(&format!("Crash, 2, Crash, 3, {button}"));
         assert_eq!([sandbox.text(), sandbox.advice()], [text, "Restart one of nodes 2 and 3."]);
         sandbox.assert_answer(&["Node 2 crashes", "Node 3 crashes"]);
@@ -85,7 +85,7 @@ fn a_stall_names_the_removal_that_has_caused_it() {
 
 #[test]
 fn joint_consensus_says_that_it_lacks_the_new_voters() {
-    let mut sandbox = Sandbox::committed(Family::PAPER);
+    let mut sandbox = Sandbox::committed(Family::Classic);
     sandbox.change_members(MemberChange::Replace, &[4, 5]);
     sandbox.click("Partition, 4, 5, Split");
     assert!(sandbox.line().ends_with("cannot reach a majority of the new voters."), "{}", sandbox.text());
@@ -94,7 +94,7 @@ fn joint_consensus_says_that_it_lacks_the_new_voters() {
 
 #[test]
 fn a_leader_that_hands_over_says_so_until_it_gives_up() {
-    let mut sandbox = Sandbox::committed(Family::PAPER);
+    let mut sandbox = Sandbox::committed(Family::Classic);
     sandbox.use_card(Selected::Node(ReplicaId(1)), "Transfer leadership");
     assert_eq!(sandbox.text(), "Node 1 is transferring its leadership to node 2. Meanwhile, it refuses writes.");
     sandbox.click("Drop all");
@@ -109,7 +109,7 @@ fn a_leader_that_hands_over_says_so_until_it_gives_up() {
 
 #[test]
 fn the_latest_request_is_the_headline_and_the_card_of_its_node_has_the_others() {
-    let mut sandbox = Sandbox::committed(Family::PAPER);
+    let mut sandbox = Sandbox::committed(Family::Classic);
     sandbox.click("Partition, 1, 2, Split, Read, Write, Deliver all, Crash, 2");
     assert_eq!(sandbox.headline(), "x = 2 has reached 2 nodes.");
     sandbox.visit.send(Effect::View(ViewMsg::Select(Some(Selected::Node(LEADER)))));
@@ -120,7 +120,7 @@ fn the_latest_request_is_the_headline_and_the_card_of_its_node_has_the_others() 
 
 #[test]
 fn a_periodic_clients_requests_stay_out_of_the_headline() {
-    let mut sandbox = Sandbox::committed(Family::PAPER);
+    let mut sandbox = Sandbox::committed(Family::Classic);
     sandbox.perform(Command::AddClient { options: crate::sim::ClientOptions::default() });
     sandbox.perform(Command::SetRate { client: 0, every_us: 100_000 });
     let mut open_count = 0;
@@ -136,7 +136,7 @@ fn a_periodic_clients_requests_stay_out_of_the_headline() {
 #[test]
 fn a_write_that_is_applied_twice_has_both_attempts_and_the_reason_for_the_retry() {
     for (fault, cause) in [("Drop all", "dropped"), ("Drop all, Crash, 1", "Node 1 crashes")] {
-        let mut sandbox = Sandbox::elected(Family::PAPER);
+        let mut sandbox = Sandbox::elected(Family::Classic);
         sandbox.use_card(Selected::Client(0), "Write with retries");
         sandbox.step_until("committed x = 1");
         sandbox.click(fault);
@@ -177,7 +177,7 @@ fn a_new_configuration_has_its_request_and_its_commit_in_the_chain() {
 
 #[test]
 fn a_round_after_a_resignation_says_that_the_successors_wait() {
-    let mut sandbox = Sandbox::committed(Family::KAFKA);
+    let mut sandbox = Sandbox::committed(Family::KRaft);
     sandbox.perform(Command::Resign { replica: LEADER });
     assert_eq!(sandbox.advice(), "");
     sandbox.click("Deliver all");

@@ -89,7 +89,7 @@ impl Sandbox {
 
 #[test]
 fn step_stops_at_the_heartbeat_that_spreads_a_commit_and_then_says_how_long_nothing_changed() {
-    let mut sandbox = Sandbox::committed(Family::PAPER);
+    let mut sandbox = Sandbox::committed(Family::Classic);
     sandbox.click("Step");
     assert_eq!(sandbox.last_step_name(), "Node 4 learned that x = 1 is committed");
     sandbox.click("Step");
@@ -110,15 +110,15 @@ fn step_stops_once_at_the_heartbeat_that_a_new_fault_stops() {
     let block = |from, to| Command::SetCut { from: ReplicaId(from), to: ReplicaId(to), is_cut: true };
     let crash = |node| Command::Crash { replica: ReplicaId(node), keep_unflushed: false };
     for (family, fault, line) in [
-        (Family::PAPER, block(0, 1), "Node 1’s heartbeat does not reach node 2, because that link is blocked."),
+        (Family::Classic, block(0, 1), "Node 1’s heartbeat does not reach node 2, because that link is blocked."),
         (
-            Family::PAPER,
+            Family::Classic,
             block(1, 0),
             "Node 2’s heartbeat response does not reach node 1, because that link is blocked.",
         ),
-        (Family::PAPER, crash(1), "Node 1’s heartbeat gets no answer, because node 2 is down."),
-        (Family::KAFKA, block(0, 1), "Node 1’s Fetch response does not reach node 2, because that link is blocked."),
-        (Family::KAFKA, block(1, 0), "Node 2’s Fetch does not reach node 1, because that link is blocked."),
+        (Family::Classic, crash(1), "Node 1’s heartbeat gets no answer, because node 2 is down."),
+        (Family::KRaft, block(0, 1), "Node 1’s Fetch response does not reach node 2, because that link is blocked."),
+        (Family::KRaft, block(1, 0), "Node 2’s Fetch does not reach node 1, because that link is blocked."),
     ] {
         let mut sandbox = Sandbox::elected(family);
         sandbox.perform(fault);
@@ -134,7 +134,7 @@ fn step_stops_once_at_the_heartbeat_that_a_new_fault_stops() {
 
 #[test]
 fn a_read_at_a_follower_is_told_from_its_wait_to_its_answer() {
-    let mut sandbox = Sandbox::committed(Family::PAPER);
+    let mut sandbox = Sandbox::committed(Family::Classic);
     sandbox.click("Step, Step, Deliver all");
     sandbox.perform(Command::Ask { replica: ReplicaId(1), request: StateMachineRequest::Read { key: 0 } });
     assert_eq!(sandbox.why(), "Why does the read wait?");
@@ -156,7 +156,7 @@ fn a_read_at_a_follower_is_told_from_its_wait_to_its_answer() {
 
 #[test]
 fn a_snapshot_stays_in_the_headline_until_the_next_move() {
-    for (family, last_entry) in [(Family::PAPER, "entry 2"), (Family::KAFKA, "record 4")] {
+    for (family, last_entry) in [(Family::Classic, "entry 2"), (Family::KRaft, "record 4")] {
         let mut sandbox = Sandbox::elected(family);
         sandbox.click("Crash, 4, Write, Deliver all, Write, Deliver all");
         sandbox.perform(Command::TakeSnapshot { replica: LEADER });
@@ -183,7 +183,7 @@ fn a_snapshot_stays_in_the_headline_until_the_next_move() {
 
 #[test]
 fn a_membership_change_states_the_new_majority_and_a_removed_leader_its_reason() {
-    for (family, verb) in [(Family::PAPER, "stepped down"), (Family::KAFKA, "resigned")] {
+    for (family, verb) in [(Family::Classic, "stepped down"), (Family::KRaft, "resigned")] {
         let mut sandbox = Sandbox::committed(family);
         let remove = |node| Command::ChangeMembers {
             replica: LEADER,
@@ -205,7 +205,7 @@ fn a_membership_change_states_the_new_majority_and_a_removed_leader_its_reason()
 
 #[test]
 fn the_headline_follows_a_leader_through_its_crash_and_its_return() {
-    let mut sandbox = Sandbox::elected(Family::PAPER);
+    let mut sandbox = Sandbox::elected(Family::Classic);
     sandbox.click("Crash, 1");
     assert_eq!(sandbox.text(), "There is no leader. Node 1, the previous leader, is down.");
     sandbox.click("Force timeout, 2, Deliver all");
@@ -216,7 +216,7 @@ fn the_headline_follows_a_leader_through_its_crash_and_its_return() {
 
 #[test]
 fn a_pre_vote_that_leaves_the_leader_in_place_is_told_with_its_reason() {
-    let mut sandbox = Sandbox::elected(Family::KAFKA);
+    let mut sandbox = Sandbox::elected(Family::KRaft);
     sandbox.click("Force timeout, 3, Deliver all");
     assert_eq!(sandbox.text(), "Node 3 did not win its pre-vote. The others still have a leader.");
     sandbox.click("Partition, 4, 5, Split, Force timeout, 4, Force timeout, 5, Deliver all");
@@ -225,7 +225,7 @@ fn a_pre_vote_that_leaves_the_leader_in_place_is_told_with_its_reason() {
 
 #[test]
 fn a_commit_names_the_voters_that_it_did_without() {
-    let mut sandbox = Sandbox::elected(Family::PAPER);
+    let mut sandbox = Sandbox::elected(Family::Classic);
     sandbox.click("Crash, 4, Crash, 5, Write, Deliver all");
     assert_eq!(sandbox.text(), "x = 1 is committed. A majority has it, although nodes 4 and 5 are down.");
 }
@@ -293,7 +293,7 @@ fn the_milestones_of_a_run_do_not_depend_on_the_way_to_its_moment() {
 
 #[test]
 fn an_idle_time_that_is_too_long_to_examine_is_not_given_as_a_number() {
-    let mut sandbox = Sandbox::committed(Family::PAPER);
+    let mut sandbox = Sandbox::committed(Family::Classic);
     sandbox.click(&["Step"; 30].join(", "));
     assert_eq!(sandbox.line(), "Nothing has changed for a long time.");
 }

@@ -1,5 +1,6 @@
 use super::*;
 use crate::app::stage::playback::model::bulk::Bulk;
+use crate::raft::Rpc;
 
 const DELIVER_ALL: Effect = Effect::Toolbar(ToolbarMsg::DeliverAll);
 const ONE_WAVE: PageMsg = PageMsg::Tick(1_000.0);
@@ -18,7 +19,7 @@ fn deliver_all_elects_the_only_candidate_while_the_clock_stands_still() {
 
 #[test]
 fn an_action_between_two_waves_ends_the_round_without_a_new_branch() {
-    let mut sandbox = Sandbox::elected(Family::PAPER);
+    let mut sandbox = Sandbox::elected(Family::Classic);
     sandbox.click("Write");
     sandbox.visit.send(DELIVER_ALL);
     assert!(sandbox.values(2).is_empty(), "the first wave has yet to travel");
@@ -33,7 +34,7 @@ fn an_action_between_two_waves_ends_the_round_without_a_new_branch() {
 #[test]
 fn undo_takes_back_a_round_at_any_wave() {
     for wave_count in 0..6 {
-        let mut sandbox = Sandbox::new(Family::PAPER);
+        let mut sandbox = Sandbox::new(Family::Classic);
         sandbox.click("Force timeout, 1");
         sandbox.visit.send(DELIVER_ALL);
         for _ in 0..wave_count {
@@ -46,12 +47,12 @@ fn undo_takes_back_a_round_at_any_wave() {
 
 #[test]
 fn a_second_press_finishes_the_round_at_once() {
-    let mut sandbox = Sandbox::new(Family::PAPER);
+    let mut sandbox = Sandbox::new(Family::Classic);
     sandbox.click("Force timeout, 1");
     sandbox.visit.send(DELIVER_ALL);
     sandbox.visit.send(DELIVER_ALL);
     assert!(!sandbox.visit.page.is_moving());
-    assert_eq!(sandbox.session().digests(), Sandbox::elected(Family::PAPER).session().digests());
+    assert_eq!(sandbox.session().digests(), Sandbox::elected(Family::Classic).session().digests());
 }
 
 #[test]
@@ -72,7 +73,7 @@ fn in_random_runs_a_round_ends_soon_and_takes_no_time() {
             // A KRaft node that finds no leader never stops fetching.
             let mut leftovers = sandbox.sim().flights().map(|(_, flight)| flight.message.summary());
             assert!(
-                leftovers.all(|message| message.kind.rpc() == Some("Fetch") && message.entries == 0),
+                leftovers.all(|message| message.kind.rpc() == Some(Rpc::Fetch) && message.entries == 0),
                 "seed {seed}"
             );
         }
@@ -81,7 +82,7 @@ fn in_random_runs_a_round_ends_soon_and_takes_no_time() {
 
 #[test]
 fn buttons_with_nothing_to_act_on_are_disabled_and_say_why() {
-    let mut sandbox = Sandbox::new(Family::PAPER);
+    let mut sandbox = Sandbox::new(Family::Classic);
     for (label, reason) in [
         ("Write", "A write needs a leader."),
         ("Restart", "No node is down."),
@@ -99,7 +100,7 @@ fn buttons_with_nothing_to_act_on_are_disabled_and_say_why() {
 
 #[test]
 fn a_lagging_candidates_defeat_names_the_logs_even_if_other_voters_are_down() {
-    let mut sandbox = Sandbox::elected(Family::PAPER);
+    let mut sandbox = Sandbox::elected(Family::Classic);
     sandbox.click("Crash, 5, Write, Deliver all, Crash, 1, Crash, 4, Restart, 5, Force timeout, 5, Deliver all");
     assert!(sandbox.line().to_lowercase().contains("nodes 2 and 3 have more up-to-date logs"), "{}", sandbox.text());
 }
@@ -107,7 +108,7 @@ fn a_lagging_candidates_defeat_names_the_logs_even_if_other_voters_are_down() {
 #[test]
 fn a_host_sees_and_pauses_whatever_moves_the_run() {
     for effect in [DELIVER_ALL, Effect::Playback(PlaybackMsg::PlayTo(50)), Effect::Playback(PlaybackMsg::PlayPause)] {
-        let mut sandbox = Sandbox::new(Family::PAPER);
+        let mut sandbox = Sandbox::new(Family::Classic);
         sandbox.click("Force timeout, 1");
         sandbox.visit.send(effect.clone());
         for (request, is_playing) in [("state", true), ("play", true), ("pause", false)] {

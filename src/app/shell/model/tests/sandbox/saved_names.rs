@@ -13,7 +13,7 @@ fn a_run_is_named_after_what_the_user_did_and_not_after_its_deliveries() {
 
 #[test]
 fn a_run_without_actions_is_named_after_its_duration() {
-    let mut sandbox = Sandbox::new(Family::KAFKA);
+    let mut sandbox = Sandbox::new(Family::KRaft);
     assert_eq!(describe_run(&sandbox.session().run()), "New KRaft cluster");
     sandbox.visit.send(Effect::Playback(PlaybackMsg::Step { is_event: false }));
     let name = describe_run(&sandbox.session().run());

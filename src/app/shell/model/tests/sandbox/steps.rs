@@ -165,7 +165,7 @@ fn the_name_of_a_round_is_true_and_omits_no_win_commit_or_loss() {
 
 #[test]
 fn the_steps_tell_who_appended_rejected_committed_and_lost_which_value() {
-    let mut sandbox = Sandbox::elected(Family::PAPER);
+    let mut sandbox = Sandbox::elected(Family::Classic);
     sandbox.click("Write, Partition, 1, 2, Split, Deliver all, Force timeout, 3, Deliver all, Write, 3, Deliver all");
     sandbox.click("Heal, Step, Deliver all");
     let names = names_on_the_way_back(&mut sandbox);
@@ -184,7 +184,7 @@ fn the_steps_tell_who_appended_rejected_committed_and_lost_which_value() {
 
 #[test]
 fn a_leader_that_steps_down_and_votes_is_listed_with_both() {
-    let mut sandbox = Sandbox::elected(Family::PAPER);
+    let mut sandbox = Sandbox::elected(Family::Classic);
     sandbox.click("Force timeout, 2, Deliver all");
     assert!(names_on_the_way_back(&mut sandbox).contains(&"Node 1 stepped down and voted for node 2".to_owned()));
 }
@@ -213,7 +213,7 @@ fn a_step_that_was_shown_stays_in_the_list() {
 #[test]
 fn the_steps_of_an_abandoned_future_leave_the_list() {
     for way_back in ["Undo", "Back"] {
-        let mut sandbox = Sandbox::elected(Family::PAPER);
+        let mut sandbox = Sandbox::elected(Family::Classic);
         sandbox.click("Crash, 2, Crash, 3");
         assert_eq!(sandbox.step_names().pop().unwrap(), "Node 3 crashed");
         sandbox.click(&format!("{way_back}, Crash, 4"));
@@ -226,12 +226,12 @@ fn the_steps_of_an_abandoned_future_leave_the_list() {
 fn each_preset_of_force_timeout_has_one_row() {
     let split_vote = &["Node 5 crashed", "Nodes 1 and 3 were set up for a split vote"][..];
     let cases = [
-        (Family::PAPER, ToolbarMsg::Tie, split_vote),
-        (Family::KAFKA, ToolbarMsg::Tie, split_vote),
-        (Family::PAPER, ToolbarMsg::TwoCandidates, &["Nodes 1 and 3 timed out"]),
-        (Family::KAFKA, ToolbarMsg::TwoCandidates, &["Nodes 1 and 3 became candidates"]),
-        (Family::PAPER, ToolbarMsg::SplitVote, &["Nodes 1, 2, 3, 4 and 5 timed out"]),
-        (Family::KAFKA, ToolbarMsg::SplitVote, &["Nodes 1, 2, 3, 4 and 5 timed out"]),
+        (Family::Classic, ToolbarMsg::Tie, split_vote),
+        (Family::KRaft, ToolbarMsg::Tie, split_vote),
+        (Family::Classic, ToolbarMsg::TwoCandidates, &["Nodes 1 and 3 timed out"]),
+        (Family::KRaft, ToolbarMsg::TwoCandidates, &["Nodes 1 and 3 became candidates"]),
+        (Family::Classic, ToolbarMsg::SplitVote, &["Nodes 1, 2, 3, 4 and 5 timed out"]),
+        (Family::KRaft, ToolbarMsg::SplitVote, &["Nodes 1, 2, 3, 4 and 5 timed out"]),
     ];
     for (family, preset, rows) in cases {
         let mut sandbox = Sandbox::new(family);
@@ -247,7 +247,7 @@ fn each_preset_of_force_timeout_has_one_row() {
 
 #[test]
 fn the_row_of_simultaneous_timeouts_grows_and_shrinks_with_them() {
-    let mut sandbox = Sandbox::new(Family::PAPER);
+    let mut sandbox = Sandbox::new(Family::Classic);
     sandbox.click("Force timeout, 2, Force timeout, 4, Force timeout, 5");
     assert_eq!(sandbox.step_names(), ["Nodes 2, 4 and 5 timed out"]);
     sandbox.click("Undo");

@@ -32,7 +32,7 @@ impl Sandbox {
 
 #[test]
 fn the_simple_view_folds_the_opening_records_of_kraft_but_no_later_ones() {
-    let mut sandbox = Sandbox::elected(Family::KAFKA);
+    let mut sandbox = Sandbox::elected(Family::KRaft);
     assert_eq!((sandbox.first_row(LAPTOP), sandbox.table_in(LAPTOP).spare_columns), ("…".to_owned(), 3));
     sandbox.click("Add node, Deliver all, Write, Write, Write, Deliver all");
     assert_eq!(sandbox.first_row(LAPTOP), "…, add 6, x=1, x=2, x=3");
@@ -41,7 +41,7 @@ fn the_simple_view_folds_the_opening_records_of_kraft_but_no_later_ones() {
 #[test]
 fn the_opening_records_are_shown_on_request_and_in_the_protocol_view() {
     let (space, whole_log) = (LogSpace { width_rem: 80.0, ..LAPTOP }, "leader 1, version, voters, x=1");
-    let mut sandbox = Sandbox::committed(Family::KAFKA);
+    let mut sandbox = Sandbox::committed(Family::KRaft);
     sandbox.visit.send(Effect::Protocol(ProtocolMsg::FirstEntry(Some(2))));
     assert_eq!(sandbox.first_row(space), whole_log);
     sandbox.visit.send(Effect::Protocol(ProtocolMsg::FirstEntry(None)));
@@ -52,7 +52,7 @@ fn the_opening_records_are_shown_on_request_and_in_the_protocol_view() {
 
 #[test]
 fn opening_records_that_conflict_are_not_folded() {
-    let mut sandbox = Sandbox::new(Family::KAFKA);
+    let mut sandbox = Sandbox::new(Family::KRaft);
     sandbox.click("Force timeout, 1");
     while sandbox.log_length(1) == 0 {
         sandbox.visit.send(Effect::Playback(PlaybackMsg::Step { is_event: true }));
@@ -66,7 +66,7 @@ fn opening_records_that_conflict_are_not_folded() {
 
 #[test]
 fn a_projector_shows_the_whole_log_of_a_membership_change() {
-    let mut sandbox = Sandbox::committed(Family::PAPER);
+    let mut sandbox = Sandbox::committed(Family::Classic);
     sandbox.click("Add node, Deliver all, Add node, Deliver all");
     sandbox.use_card(Selected::Node(ReplicaId(0)), "Remove voter");
     sandbox.click("Deliver all");

@@ -43,7 +43,7 @@ fn pointing_at_a_move_or_a_time_finds_it() {
 
 #[test]
 fn moves_at_different_times_need_no_room() {
-    let mut sandbox = Sandbox::new(Family::PAPER);
+    let mut sandbox = Sandbox::new(Family::Classic);
     sandbox.click("Step, Partition, 1, 2, Split, Step, Step, Crash, 3, Step");
     assert_eq!(*sandbox.visit.page.source().timeline().unwrap().leaders, leadership_timeline(sandbox.session()));
 }

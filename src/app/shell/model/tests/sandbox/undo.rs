@@ -8,7 +8,7 @@ use crate::text::Notice;
 
 #[test]
 fn after_rewinding_undo_goes_back_before_the_visible_move_and_keeps_the_later_ones() {
-    let mut sandbox = Sandbox::elected(Family::PAPER);
+    let mut sandbox = Sandbox::elected(Family::Classic);
     let before_crash = sandbox.session().position();
     sandbox.click("Crash, 5");
     let after_crash = sandbox.session().position();
@@ -27,9 +27,9 @@ fn after_rewinding_undo_goes_back_before_the_visible_move_and_keeps_the_later_on
 
 #[test]
 fn going_back_passes_over_clusters_that_were_never_used() {
-    let mut sandbox = Sandbox::elected(Family::PAPER);
+    let mut sandbox = Sandbox::elected(Family::Classic);
     let run = sandbox.session().run();
-    for family in [Family::KAFKA, Family::PAPER, Family::KAFKA, Family::PAPER] {
+    for family in [Family::KRaft, Family::Classic, Family::KRaft, Family::Classic] {
         sandbox.visit.send(PageMsg::SwitchProtocol(family));
     }
     sandbox.visit.send(Effect::Runs(RunsMsg::Back));
@@ -75,10 +75,10 @@ fn undo_label(sandbox: &Sandbox) -> Option<String> {
 
 #[test]
 fn undo_passes_through_an_added_node_and_stays_in_its_run() {
-    let mut sandbox = Sandbox::elected(Family::PAPER);
+    let mut sandbox = Sandbox::elected(Family::Classic);
     sandbox.click("Write, Deliver all");
     let raft_run = sandbox.visit.saved();
-    sandbox.visit.send(PageMsg::SwitchProtocol(Family::KAFKA));
+    sandbox.visit.send(PageMsg::SwitchProtocol(Family::KRaft));
     sandbox.click("Force timeout, 1, Deliver all, Write, Deliver all, Add node");
     assert_eq!(sandbox.visit.page.context().fresh_edit(), Some(&Edit::AddNode));
     let whole_run = sandbox.session().run();
@@ -95,7 +95,7 @@ fn undo_passes_through_an_added_node_and_stays_in_its_run() {
 
 /// Branch 1 crashes node 1 instead of delivering the write. Branch 0 is on screen, at its end.
 fn with_crash_in_other_branch() -> Sandbox {
-    let mut sandbox = Sandbox::elected(Family::PAPER);
+    let mut sandbox = Sandbox::elected(Family::Classic);
     sandbox.click("Write");
     let after_write = sandbox.session().position();
     sandbox.click("Deliver all");

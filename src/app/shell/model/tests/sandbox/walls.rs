@@ -24,7 +24,7 @@ fn a_partition_drops_only_the_crossing_messages_and_is_undone_as_one_step() {
 
 #[test]
 fn healing_clears_the_crosses_for_good() {
-    let mut sandbox = Sandbox::elected(Family::PAPER);
+    let mut sandbox = Sandbox::elected(Family::Classic);
     sandbox.click("Partition, 1, Split, Write");
     assert_eq!(cross_count(&sandbox), 4);
     for clicks in ["Heal", "Partition, 1, Split"] {
@@ -36,7 +36,7 @@ fn healing_clears_the_crosses_for_good() {
 #[test]
 fn a_bare_partition_lets_earlier_messages_through_and_the_page_says_so() {
     let isolate = ClusterAction::Partition { nodes: ReplicaSet::only(ReplicaId(0)), with_client: false };
-    let mut sandbox = Sandbox::elected(Family::PAPER);
+    let mut sandbox = Sandbox::elected(Family::Classic);
     sandbox.click("Write");
     // A scenario file can contain the partition without the drops that the page adds.
     let session = sandbox.visit.page.runs.session_mut().unwrap();
@@ -52,7 +52,7 @@ fn a_bare_partition_lets_earlier_messages_through_and_the_page_says_so() {
 
 #[test]
 fn a_scheduled_partition_drops_nothing_now() {
-    let mut sandbox = Sandbox::elected(Family::PAPER);
+    let mut sandbox = Sandbox::elected(Family::Classic);
     sandbox.click("Write");
     sandbox.visit.send(Effect::Schedule(Some(5_000_000)));
     sandbox.click("Partition, 1, Split");

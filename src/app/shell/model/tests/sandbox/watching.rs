@@ -26,7 +26,7 @@ fn shown_ms(sandbox: &mut Sandbox, end: u64) -> BTreeMap<u64, u32> {
 
 #[test]
 fn playback_shows_the_pictures_that_the_author_saw_and_rests_at_faults_and_writes() {
-    let mut author = Sandbox::new(Family::PAPER);
+    let mut author = Sandbox::new(Family::Classic);
     let mut seen = BTreeSet::from([0]);
     for label in format!("Force timeout, 1, Deliver all, {}", FIGURE_8.join(", ")).split(", ") {
         if label == "Deliver all" {
@@ -54,7 +54,7 @@ fn playback_shows_the_pictures_that_the_author_saw_and_rests_at_faults_and_write
 
 #[test]
 fn watching_stops_at_the_shared_moment_even_after_a_pause() {
-    let mut author = Sandbox::elected(Family::PAPER.other());
+    let mut author = Sandbox::elected(Family::Classic.other());
     author.click("Write, Step, Step, Crash, 1, Step, Restart, 1, Back");
     assert!(!author.visit.page.context().can_watch());
     let mut recipient = Sandbox::linked(&author.session().run());
@@ -117,7 +117,7 @@ fn a_shared_election_is_watched_on_its_own_screen() {
 
 #[test]
 fn a_move_that_changes_no_node_is_described_while_playback_rests_at_it() {
-    let mut sandbox = Sandbox::elected(Family::PAPER);
+    let mut sandbox = Sandbox::elected(Family::Classic);
     sandbox.click("Write, Drop all");
     let end = sandbox.session().position();
     let description = sandbox.visit.page.source().narration().unwrap().brief;
@@ -197,7 +197,7 @@ fn watching_leaves_time_to_read_the_headline_of_each_win_and_of_what_led_to_it()
 
 #[test]
 fn watching_hurries_through_failed_elections_but_not_past_the_deciding_one() {
-    let mut author = Sandbox::elected(Family::PAPER);
+    let mut author = Sandbox::elected(Family::Classic);
     author.click("Crash, 1, Crash, 2, Crash, 3");
     let restart = crate::sim::Command::Restart { replica: ReplicaId(1), is_wiped: false };
     let session = author.visit.page.runs.session_mut().unwrap();

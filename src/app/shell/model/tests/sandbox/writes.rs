@@ -21,7 +21,7 @@ fn each_write_is_a_new_value_that_does_not_wait_for_the_last() {
 
 #[test]
 fn a_value_that_has_left_every_log_is_not_used_again() {
-    let mut sandbox = Sandbox::elected(Family::PAPER);
+    let mut sandbox = Sandbox::elected(Family::Classic);
     sandbox.click("Write, Drop all, Crash, 1");
     sandbox.use_card(Selected::Node(ReplicaId(0)), "Restart with an empty disk");
     sandbox.click("Force timeout, 2, Deliver all, Write");
@@ -30,7 +30,7 @@ fn a_value_that_has_left_every_log_is_not_used_again() {
 
 #[test]
 fn a_write_asks_which_of_two_leaders_and_is_never_retried() {
-    let mut sandbox = Sandbox::elected(Family::PAPER);
+    let mut sandbox = Sandbox::elected(Family::Classic);
     sandbox.click("Partition, 1, 2, Split, Force timeout, 3, Deliver all, Write");
     assert_eq!(sandbox.visit.page.context().toolbar_hint().unwrap(), "Select the leader to write to.");
     sandbox.click("1, Deliver all, Step, Step");
@@ -44,7 +44,7 @@ fn a_write_asks_which_of_two_leaders_and_is_never_retried() {
 
 #[test]
 fn a_retry_is_called_one_on_its_arrow_at_the_client_and_in_the_steps() {
-    let mut sandbox = Sandbox::elected(Family::PAPER);
+    let mut sandbox = Sandbox::elected(Family::Classic);
     sandbox.use_card(Selected::Client(0), "Write with retries");
     sandbox.click("Step, Drop all, Crash, 1, Force timeout, 2, Deliver all");
     let has_retry_arrow = (0..200).any(|_| {
@@ -74,7 +74,7 @@ fn the_skip_to_a_commit_is_offered_while_a_write_waits() {
 #[test]
 fn a_write_reaches_the_other_protocols_leader_in_a_comparison() {
     for leader in 1..=5 {
-        let mut sandbox = Sandbox::new(Family::PAPER);
+        let mut sandbox = Sandbox::new(Family::Classic);
         sandbox.click(&format!("Force timeout, {leader}, Deliver all, Step, Step, Write, Deliver all, Step, Step"));
         let other = ComparedRun::new(sandbox.session(), ComparisonTarget::Protocol).unwrap();
         assert!(is_saved(other.session().sim(), 1), "leader {leader}");

@@ -9,6 +9,7 @@ use crate::app::shell::model::tests::tab::{BrowserTab, run_link};
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::saved_runs::model::current::RunsMsg;
 use crate::app::stage::saved_runs::model::store;
+use crate::raft::Traffic;
 use crate::scenario::Run;
 use crate::session::Session;
 use crate::text::Notice;
@@ -81,7 +82,10 @@ fn preview_preferences_apply_until_they_are_changed() {
         (choices.is_dark, choices.reduces_motion, choices.is_protocol_view),
         (SystemOverride::Yes, SystemOverride::No, true)
     );
-    assert!(tab.page.view_state.hidden_traffic.has(4) && !tab.page.view_state.hidden_traffic.has(0));
+    assert!(
+        tab.page.view_state.hidden_traffic.has(Traffic::Heartbeats)
+            && !tab.page.view_state.hidden_traffic.has(Traffic::Votes)
+    );
     tab.send(PageMsg::SetPreference(Preference::DarkTheme(SystemOverride::No)));
     tab.reload();
     assert_eq!(

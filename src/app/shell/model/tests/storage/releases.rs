@@ -129,7 +129,7 @@ fn saved_runs_are_listed_and_edited_in_place() {
         assert_eq!(tab.titles(), ["Lecture 5 分支", "Base", "KRaft"]);
         tab.open_saved(&tab.saved()[2].id);
         let run = tab.session().run();
-        assert_eq!((run.protocol.family(), run.replicas, run.seed), (Family::KAFKA, 3, 5));
+        assert_eq!((run.protocol.family(), run.replicas, run.seed), (Family::KRaft, 3, 5));
         assert_eq!((commands(&run), run.position, tab.session().difference()), (vec![(40, crash(1))], 41, None));
         tab.toggle(1);
         assert_eq!(tab.titles(), ["KRaft", "Lecture 5 分支", "Base"]);

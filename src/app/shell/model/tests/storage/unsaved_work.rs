@@ -42,7 +42,7 @@ fn the_browser_returns_to_every_branch_of_a_run_that_could_not_be_saved() {
     crash_or_restart(&mut tab, ReplicaId(1));
     let branches = session(&tab).save_branches();
     assert_eq!(branches.len(), 2);
-    tab.send(PageMsg::SwitchProtocol(Family::KAFKA));
+    tab.send(PageMsg::SwitchProtocol(Family::KRaft));
     assert!(tab.app.has_unsaved_work());
     tab.back();
     assert_eq!(session(&tab).save_branches(), branches);

@@ -30,7 +30,7 @@ use crate::app::places::practice::model::state::PracticeMsg;
 use crate::app::places::practice::model::{AnswerMsg, Attempt};
 use crate::app::places::what_if::model::find_violation::FindViolationMsg;
 use crate::app::places::what_if::model::form::ExperimentForm;
-use crate::app::places::what_if::model::rule_change::RuleChange;
+use crate::app::places::what_if::model::proposal::Proposal;
 use crate::app::places::what_if::model::state::{Finding, Tab, WhatIfMsg};
 use crate::app::shell::model::app::{AppMsg, PracticePage};
 use crate::app::shell::model::message::PageMsg;
@@ -561,7 +561,7 @@ fn what_if(visitor: &Visitor) -> Vec<Press> {
     let mut others = Vec::new();
     match (what_if.tab, &what_if.finding) {
         (Tab::Rule, Some(Finding::Counterexample(counterexample))) => {
-            messages.extend([WhatIfMsg::Start { keeps_changes: false }, WhatIfMsg::Choose(RuleChange::default())]);
+            messages.extend([WhatIfMsg::Start { keeps_changes: false }, WhatIfMsg::Choose(Proposal::default())]);
             others.extend(vec![Effect::OpenExample(counterexample.link.clone()).into(); 4]);
         }
         (Tab::Rule, _) => messages.extend(vec![WhatIfMsg::FindCounterexample; 6]),

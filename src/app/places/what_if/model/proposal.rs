@@ -9,7 +9,7 @@ use crate::app::common::model::route::Parameters;
 use crate::experiment::{Design, Measure, Preset, QuorumSizes, Setting};
 use crate::explain::protected_property;
 use crate::hunt::{RandomSearch, SearchCriteria};
-use crate::raft::{Family, Impact, QUORUM, Quorum, Variant};
+use crate::raft::{Family, Impact, Quorum, Rule, RuleChange, Variant};
 use crate::scenario::{InputError, Run};
 
 /// The length of a search that only confirms the known impact.
@@ -20,59 +20,61 @@ const LONG_SEARCH_EVENTS: u64 = 20_000_000;
 pub const NODES_MAX: u8 = 9;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct RuleChange {
-    /// A variant, a rule to disable, or [`QUORUM`].
-    pub name: &'static str,
-    /// The cluster size and the quorum sizes, which matter only for [`QUORUM`].
+pub struct Proposal {
+    pub change: RuleChange,
+    /// The cluster size and the quorum sizes, which matter only for [`RuleChange::Quorum`].
     pub nodes: u8,
     pub quorum: Quorum,
 }
 
-impl Default for RuleChange {
+impl Default for Proposal {
     fn default() -> Self {
-        Self { name: "one_vote", nodes: 5, quorum: Quorum::new(4, 2) }
+        Self { change: Rule::OneVote.into(), nodes: 5, quorum: Quorum::new(4, 2) }
     }
 }
 
-impl RuleChange {
+impl Proposal {
     /// The change in a URL, if it is offered for a run of this protocol.
     pub fn from_parameters(parameters: &Parameters, family: Family) -> Option<Self> {
         let name = parameters.get("change")?;
-        let name = changes_by_topic(family)
-            .into_iter()
-            .flat_map(|(_, names)| names)
-            .find(|offered_name| *offered_name == name)?;
+        let mut offered_changes = changes_by_topic(family).into_iter().flat_map(|(_, changes)| changes);
+        let change = offered_changes.find(|change| change.name() == name)?;
         // `quorum=5-4-2` means five nodes, of which four elect a leader and two commit an entry.
-        let Some(sizes) = parameters.get("quorum") else { return Some(Self { name, ..Self::default() }) };
+        let Some(sizes) = parameters.get("quorum") else { return Some(Self { change, ..Self::default() }) };
         let sizes: Vec<u8> = sizes.split('-').map(|size| size.parse().ok()).collect::<Option<_>>()?;
         let [nodes, election, commit] = sizes.try_into().ok()?;
         let is_valid = nodes <= NODES_MAX && [election, commit].iter().all(|size| (1..=nodes).contains(size));
-        is_valid.then(|| Self { name, nodes, quorum: Quorum::new(election, commit) })
+        is_valid.then(|| Self { change, nodes, quorum: Quorum::new(election, commit) })
     }
 
     pub fn to_parameters(self) -> Parameters {
-        let Self { name, nodes, quorum } = self;
-        let sizes = (name == QUORUM).then(|| ("quorum", format!("{nodes}-{}-{}", quorum.election, quorum.commit)));
-        [("change", name.to_owned())].into_iter().chain(sizes).collect()
+        let Self { change, nodes, quorum } = self;
+        let sizes = (change == RuleChange::Quorum)
+            .then(|| ("quorum", format!("{nodes}-{}-{}", quorum.election, quorum.commit)));
+        [("change", change.name().to_owned())].into_iter().chain(sizes).collect()
     }
 
-    pub fn variant(self) -> Option<Variant> {
-        Variant::named(self.name)
+    pub const fn variant(self) -> Option<Variant> {
+        if let RuleChange::Variant(variant) = self.change { Some(variant) } else { None }
+    }
+
+    pub fn is_about_quorum(self) -> bool {
+        self.change == RuleChange::Quorum
     }
 
     /// The protocol to which the change applies. Variants and quorum sizes exist only for the paper's Raft, whereas a
     /// rule is disabled in the current run's protocol.
     pub fn family(self, current_family: Family) -> Family {
-        if self.name == QUORUM || self.variant().is_some() { Family::PAPER } else { current_family }
+        if self.is_about_quorum() || self.variant().is_some() { Family::Classic } else { current_family }
     }
 
     /// Its impact, which an argument or a stored counterexample establishes.
-    pub fn impact(self) -> Impact {
-        match self.variant() {
-            Some(variant) => variant.impact(),
-            None if self.name == QUORUM && self.quorum.intersects(self.nodes) => Impact::Safe,
-            None if self.name == QUORUM || protected_property(self.name).is_some() => Impact::Unsafe,
-            None => Impact::Slower,
+    pub const fn impact(self) -> Impact {
+        match self.change {
+            RuleChange::Variant(variant) => variant.impact(),
+            RuleChange::Quorum if self.quorum.intersects(self.nodes) => Impact::Safe,
+            RuleChange::Disabled(rule) if protected_property(rule).is_none() => Impact::Slower,
+            RuleChange::Quorum | RuleChange::Disabled(_) => Impact::Unsafe,
         }
     }
 
@@ -80,20 +82,20 @@ impl RuleChange {
     /// would need, or exercises the rules that can be disabled safely.
     pub fn has_cost_experiment(self) -> bool {
         let is_exercised =
-            self.name == QUORUM || self.variant().is_some_and(|variant| variant != Variant::PersistentCommit);
+            self.is_about_quorum() || self.variant().is_some_and(|variant| variant != Variant::PersistentCommit);
         self.impact() != Impact::Unsafe && is_exercised
     }
 
     /// A new run with the settings of `cluster` and this change. Earlier changes of that cluster stay.
     pub fn apply(self, cluster: &Run) -> Result<Run, InputError> {
         let mut run = cluster.under(self.family(cluster.protocol.family())).at_start(cluster.seed).into_new_run();
-        if self.name == QUORUM {
+        if self.is_about_quorum() {
             if run.replicas != self.nodes {
                 run = run.resized(self.nodes);
             }
             run.protocol.set_quorum(self.quorum);
         } else {
-            run.protocol.apply_change(self.name);
+            run.protocol.apply_change(self.change);
         }
         run.validate().map(|()| run)
     }
@@ -102,19 +104,19 @@ impl RuleChange {
     /// same result.
     pub fn search(self, current_family: Family) -> Result<(RandomSearch, u64), InputError> {
         let family = self.family(current_family);
-        let search = if self.name == QUORUM {
+        let search = if self.is_about_quorum() {
             RandomSearch::new(
                 SearchCriteria { cluster: Some(self.apply(&Run::of(family))?), ..SearchCriteria::default() },
                 0,
             )
         } else {
-            let change_name = Some(self.name.to_owned());
+            let change_name = Some(self.change.name().to_owned());
             RandomSearch::new(
                 SearchCriteria { family: Some(family), rule_change: change_name, ..SearchCriteria::default() },
                 0,
             )
         };
-        let needs_long_search = self.name == QUORUM && self.impact() == Impact::Unsafe;
+        let needs_long_search = self.is_about_quorum() && self.impact() == Impact::Unsafe;
         Ok((search, if needs_long_search { LONG_SEARCH_EVENTS } else { SHORT_SEARCH_EVENTS }))
     }
 
@@ -132,15 +134,15 @@ impl RuleChange {
             }
             Some(Variant::NoResetOnVote) => (Preset::ColdStart, Measure::Terms),
             Some(Variant::MatchCanDecrease | Variant::NextIndexFromStart) => (Preset::LossyNetwork, Measure::Messages),
-            _ if self.name == QUORUM => (Preset::SteadyWrites, Measure::CommitLatency),
+            _ if self.is_about_quorum() => (Preset::SteadyWrites, Measure::CommitLatency),
             _ => (Preset::LeaderCrash, Measure::Leaderless),
         };
-        standard_setting.nodes = (self.name == QUORUM).then_some(self.nodes);
+        standard_setting.nodes = (self.is_about_quorum()).then_some(self.nodes);
         let mut changed_setting = standard_setting.clone();
-        if self.name == QUORUM {
+        if self.is_about_quorum() {
             changed_setting.quorum = Some(QuorumSizes::new(self.quorum.election, self.quorum.commit));
         } else {
-            changed_setting.change = Some(self.name.to_owned());
+            changed_setting.change = Some(self.change.name().to_owned());
         }
         design.settings = vec![standard_setting, changed_setting];
         (design, measure)

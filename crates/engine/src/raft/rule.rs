@@ -1,12 +1,12 @@
-//! The rules of Raft that a user can disable, to see what each of them is for.
+//! The rules of Raft and KRaft that a user can disable, to see what each of them is for.
 //!
-//! All are enabled by default, and the protocol is Raft only if they all are. `docs/reference/raft.md` lists a run for
+//! All are enabled by default, and the protocol is standard only if they all are. `docs/reference/raft.md` lists a run for
 //! each rule that shows what breaks without it.
 //!
 //! Section numbers refer to the extended Raft paper, or to Ongaro's dissertation where it is named.
 
-/// A rule of Raft that can be disabled.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+/// A rule that can be disabled. [`ProtocolSettings::rules`](super::ProtocolSettings::rules) lists those of a protocol.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 #[repr(u8)]
 pub enum Rule {
     /// A node votes for at most one candidate in a term (§5.2).
@@ -65,11 +65,15 @@ pub enum Rule {
     CatchUp = 25,
     /// A leader sends TimeoutNow only once the target has its whole log (dissertation §3.10).
     TransferWhenCaughtUp = 26,
+    /// KRaft's high watermark advances only once a majority has a record of the leader's epoch (KAFKA-12619).
+    OwnEpoch = 27,
+    /// Only the voters' fetch offsets count towards KRaft's high watermark (KIP-595).
+    OnlyVoters = 28,
 }
 
 impl Rule {
-    /// All rules, in the order of their numbers.
-    pub const ALL: [Self; 27] = [
+    /// The rules of the paper's Raft, in the order of their numbers.
+    pub const OF_RAFT: [Self; 27] = [
         Self::OneVote,
         Self::VoteOnDisk,
         Self::EntriesOnDisk,
@@ -98,6 +102,16 @@ impl Rule {
         Self::CatchUp,
         Self::TransferWhenCaughtUp,
     ];
+
+    /// The rules of KRaft.
+    pub const OF_KRAFT: [Self; 6] =
+        [Self::OneVote, Self::VoteOnDisk, Self::CompareLogs, Self::OwnEpoch, Self::OnlyVoters, Self::OneChange];
+
+    /// Whether the rule matters only if reads use a lease.
+    #[must_use]
+    pub const fn is_about_leases(self) -> bool {
+        matches!(self, Self::LeaseNeedsVotes | Self::LeaseAndRestart | Self::LeaseAndTerms | Self::LeaseAndTransfer)
+    }
 
     /// Whether a committed entry can be lost if this rule is disabled. The other rules protect reads, sessions or
     /// progress.
@@ -149,6 +163,8 @@ impl Rule {
             Self::RunOnce => "run_once",
             Self::CatchUp => "catch_up",
             Self::TransferWhenCaughtUp => "transfer_when_caught_up",
+            Self::OwnEpoch => "own_epoch",
+            Self::OnlyVoters => "only_voters",
         }
     }
 }

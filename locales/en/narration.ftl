@@ -34,11 +34,6 @@ headline-leaders = { $count ->
         [2] Two
        *[other] { $count }
     } leaders: { $list }.
-headline-no-voters = No voters are running.
-headline-too-few = Only { $left } { $left ->
-        [one] voter is
-       *[other] voters are
-    } running; { $need } are needed.
 headline-candidate = { $node } is a candidate with { $votes ->
         [0] no votes yet
         [one] { $votes } vote

@@ -31,8 +31,6 @@ headline-will-be-lost = { $write } 将会丢失。
 headline-lost = { $write } 已丢失。
 headline-leader-in-term = { $node }（{ $term }）
 headline-leaders = 同时有 { $count } 个领导者：{ $list }。
-headline-no-voters = 没有运行中的投票者。
-headline-too-few = 需要 { $need } 个投票者，现在只有 { $left } 个在运行。
 headline-candidate = { $votes ->
         [0] { $node } 正在竞选，还没有得票。
        *[other] { $node } 正在竞选，已有 { $votes } 票。

@@ -204,14 +204,6 @@ impl Phrases {
         }
     }
 
-    /// The headline during a pre-vote, in which the leading candidate has `votes`.
-    pub fn pre_vote(self, candidates: ReplicaSet, votes: u32) -> Sentence {
-        if candidates.len() > 1 {
-            return self.about_nodes("headline-pre-votes", candidates);
-        }
-        tr!(for self, "headline-pre-vote", node = self.nodes(candidates), votes = votes).capital()
-    }
-
     pub fn split_vote(self, term: u32) -> Sentence {
         tr!(for self, "headline-split-vote", term = self.term(term))
     }

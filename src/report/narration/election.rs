@@ -5,7 +5,7 @@ use super::moment::Moment;
 use super::replication::joint_shortfall;
 use super::statement::Statement;
 use crate::cause::{Focus, Topic};
-use crate::explain::Headline;
+use crate::explain::ClusterState;
 use crate::milestone::Milestone;
 use crate::outcome::candidate_status::{CandidateStatus, candidate_status};
 use crate::raft::{Replica, ReplicaId, ReplicaSet, RoleKind, Traffic, Verdict};
@@ -138,12 +138,12 @@ fn describe(moment: &Moment<'_>, contenders: ReplicaSet) -> Option<Statement> {
 /// An election or a pre-vote, if there is no leader or the candidates can depose it.
 pub(super) fn in_progress(moment: &Moment<'_>) -> Option<Statement> {
     match moment.state {
-        Headline::SplitVote { candidates, epoch } => {
+        ClusterState::SplitVote { candidates, epoch } => {
             let focus = Focus { node: candidates.iter().next(), ..Focus::on(Topic::Defeat) };
             let statement = Statement::new(moment.phrases.split_vote(epoch), focus);
             Some(statement.because(tr!("because-split-vote")).with_lesson(moment.state.lesson()))
         }
-        Headline::Asks { .. } | Headline::Rivals { .. } | Headline::PreVote { .. } => {
+        ClusterState::Asks { .. } | ClusterState::Rivals { .. } | ClusterState::PreVote { .. } => {
             describe(moment, moment.sim.ids().filter(|&id| seeks_votes(moment.sim, id)).collect())
         }
         _ => None,
@@ -152,7 +152,7 @@ pub(super) fn in_progress(moment: &Moment<'_>) -> Option<Statement> {
 
 /// A campaign that has begun since the user's last move, although it does not disturb the leader.
 pub(super) fn beside_leader(moment: &Moment<'_>) -> Option<Statement> {
-    if moment.has_steady_writes() || !matches!(moment.state, Headline::Leads { .. }) {
+    if moment.has_steady_writes() || !matches!(moment.state, ClusterState::Leads { .. }) {
         return None;
     }
     let role_changes = moment.recent_marks().filter(|mark| matches!(mark.kind, MarkKind::Became { .. }));
@@ -161,7 +161,7 @@ pub(super) fn beside_leader(moment: &Moment<'_>) -> Option<Statement> {
 
 /// The campaign that the user's last move has started beside one leader, even if that leader has open writes.
 pub(super) fn forced_beside_leader(moment: &Moment<'_>) -> Option<Statement> {
-    let has_one_leader = moment.sim.leader().is_some() && !matches!(moment.state, Headline::Leaders(_));
+    let has_one_leader = moment.sim.leader().is_some() && !matches!(moment.state, ClusterState::Leaders(_));
     let candidate = moment.forced_candidate().filter(|&id| seeks_votes(moment.sim, id))?;
     if has_one_leader && !moment.has_steady_writes() { describe(moment, ReplicaSet::only(candidate)) } else { None }
 }

@@ -4,7 +4,7 @@ use super::election::seeks_votes;
 use super::moment::Moment;
 use super::statement::Statement;
 use crate::cause::{Focus, Topic};
-use crate::explain::{Headline, is_running, reach};
+use crate::explain::{ClusterState, is_running, reach};
 use crate::milestone::{Campaign, DefeatCause, Milestone, Reached, StepDownReason};
 use crate::raft::{ReplicaId, ReplicaSet, RoleKind, Voters};
 use crate::report::wording::{self, language};
@@ -58,7 +58,7 @@ fn win(moment: &Moment<'_>, reached: &Reached) -> Option<Statement> {
     if moment.sim.leader() != Some((node, term)) {
         return None;
     }
-    if matches!(moment.state, Headline::Leaders(_)) {
+    if matches!(moment.state, ClusterState::Leaders(_)) {
         return Some(present(moment));
     }
     let is_first = winners(moment.session).nth(1).is_none_or(|predecessor| predecessor == node);
@@ -163,7 +163,7 @@ fn several_leaders(phrases: Phrases, leaders: &[(ReplicaId, u32)]) -> Statement 
 
 /// Who leads now.
 pub(super) fn present(moment: &Moment<'_>) -> Statement {
-    if let Headline::Leaders(leaders) = &moment.state {
+    if let ClusterState::Leaders(leaders) = &moment.state {
         return several_leaders(moment.phrases, leaders).with_lesson(moment.state.lesson());
     }
     if let Some((leader, term)) = moment.sim.leader() {

@@ -3,7 +3,7 @@
 
 use super::statement::Statement;
 use crate::explain::stall::{Past, Stall, diagnose, without_quorum};
-use crate::explain::{Change, Headline, headline, majority_headline};
+use crate::explain::{Change, ClusterState, cluster_state, majority_state};
 use crate::milestone::{Milestone, Reached};
 use crate::moves::{is_forced_timeout, starts_something};
 use crate::raft::{ReplicaId, ReplicaSet};
@@ -17,9 +17,9 @@ use crate::text::Phrases;
 /// Why the cluster makes no progress, if it makes none.
 pub(super) fn current_stall(session: &Session) -> Option<Stall> {
     let past = Past { now_us: session.playhead_us(), marks: session.past_marks(), actions: session.past_actions() };
-    match headline(session.sim(), None) {
-        Headline::Broken { .. } => None,
-        Headline::TooFew { .. } => without_quorum(session.sim()),
+    match cluster_state(session.sim(), None) {
+        ClusterState::Broken { .. } => None,
+        ClusterState::TooFew => without_quorum(session.sim()),
         _ => diagnose(session.sim(), past),
     }
 }
@@ -29,7 +29,7 @@ pub(super) struct Moment<'a> {
     pub sim: &'a Sim,
     pub phrases: Phrases,
     pub last_change: Option<Change>,
-    pub state: Headline,
+    pub state: ClusterState,
     pub stall: Option<Stall>,
     pub requests: Vec<OpenRequest>,
     pub news: Vec<Reached>,
@@ -60,7 +60,7 @@ impl<'a> Moment<'a> {
             phrases: wording::phrases(session),
             last_change,
             // A commit is news, and no state.
-            state: majority_headline(sim, last_change.filter(|change| !matches!(change, Change::Committed { .. }))),
+            state: majority_state(sim, last_change.filter(|change| !matches!(change, Change::Committed { .. }))),
             stall: current_stall(session),
             requests: open_requests(sim),
             news: parts.into_iter().flat_map(|part| session.milestones(part)).collect(),

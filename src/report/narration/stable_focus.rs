@@ -4,7 +4,7 @@
 use super::moment::Moment;
 use super::writes;
 use crate::cause::{Focus, Topic};
-use crate::explain::{Headline, headline};
+use crate::explain::{ClusterState, cluster_state};
 use crate::raft::{Payload, ReplicaId};
 use crate::session::Session;
 use crate::sim::Sim;
@@ -21,37 +21,38 @@ fn unapplied_write(sim: &Sim, leader: ReplicaId, term: u32) -> Option<u64> {
 }
 
 /// The entry that a state is about.
-fn offset_of(sim: &Sim, state: &Headline) -> Option<u64> {
+fn offset_of(sim: &Sim, state: &ClusterState) -> Option<u64> {
     match *state {
-        Headline::Done(write) | Headline::Waits { write, .. } => Some(write.offset),
-        Headline::Leads { leader, epoch, .. } => unapplied_write(sim, leader, epoch),
+        ClusterState::Done(write) | ClusterState::Waits(write) => Some(write.offset),
+        ClusterState::Leads { leader, epoch } => unapplied_write(sim, leader, epoch),
         _ => None,
     }
 }
 
-fn focus_of(state: &Headline, offset: Option<u64>) -> Focus {
+fn focus_of(state: &ClusterState, offset: Option<u64>) -> Focus {
     let (topic, candidate) = match *state {
-        Headline::Broken { .. } => (Topic::Violation, None),
-        Headline::TooFew { .. } => (Topic::Stall, None),
-        Headline::Waits { .. } => (Topic::Uncommitted, None),
-        Headline::Nobody => (Topic::Election, None),
-        Headline::Asks { candidate, .. } => (Topic::Election, Some(candidate)),
-        Headline::Rivals { candidates, .. }
-        | Headline::PreVote { candidates, .. }
-        | Headline::SplitVote { candidates, .. } => (Topic::Election, candidates.iter().next()),
+        ClusterState::Broken { .. } => (Topic::Violation, None),
+        ClusterState::TooFew => (Topic::Stall, None),
+        ClusterState::Waits(_) => (Topic::Uncommitted, None),
+        ClusterState::Nobody => (Topic::Election, None),
+        ClusterState::Asks { candidate } => (Topic::Election, Some(candidate)),
+        ClusterState::Rivals { candidates }
+        | ClusterState::PreVote { candidates }
+        | ClusterState::SplitVote { candidates, .. } => (Topic::Election, candidates.iter().next()),
         _ if offset.is_none() => (Topic::Leader, None),
-        Headline::Done(_) | Headline::Leaders(_) | Headline::Leads { .. } => (Topic::Commit, None),
+        ClusterState::Done(_) | ClusterState::Leaders(_) | ClusterState::Leads { .. } => (Topic::Commit, None),
     };
     Focus { offset, node: candidate, ..Focus::on(topic) }
 }
 
 pub(crate) fn stable_focus(session: &Session) -> Focus {
     let mut moment = Moment::of(session);
-    moment.state = headline(moment.sim, moment.last_change);
+    moment.state = cluster_state(moment.sim, moment.last_change);
     if moment.stall.is_some() {
         return focus_of(&moment.state, None);
     }
-    let is_settled = matches!(moment.state, Headline::Leads { .. } | Headline::Leaders(_) | Headline::Done(_));
+    let is_settled =
+        matches!(moment.state, ClusterState::Leads { .. } | ClusterState::Leaders(_) | ClusterState::Done(_));
     match writes::doomed(&moment).or_else(|| writes::certain_loss(&moment)) {
         Some(loss) if is_settled => loss.focus,
         _ => focus_of(&moment.state, offset_of(moment.sim, &moment.state)),

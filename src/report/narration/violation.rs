@@ -3,7 +3,7 @@
 use super::moment::Moment;
 use super::statement::Statement;
 use crate::cause::{Focus, Topic};
-use crate::explain::{Headline, Write};
+use crate::explain::{ClusterState, Write};
 use crate::milestone::{Milestone, write_committed_before};
 use crate::report::wording::language;
 use crate::session::Session;
@@ -21,7 +21,7 @@ pub(crate) fn describe(sim: &Sim, phrases: Phrases, violation: Violation, missin
         (Property::HighWatermarkOnMajority, Some(end @ 1..)) if sim.first_discard_of_committed() == Some(step) => {
             tr!("violated-discarded", node = language().who(replica), entry = phrases.entry(end - 1)).capital()
         }
-        _ => phrases.headline(&Headline::Broken { property, epoch, step, lacks: missing_write }),
+        _ => phrases.violated(property, epoch, missing_write),
     }
 }
 
@@ -41,7 +41,7 @@ fn stale_read(session: &Session, violation: Violation) -> Option<Statement> {
 }
 
 pub(super) fn first(moment: &Moment<'_>) -> Option<Statement> {
-    let Headline::Broken { lacks, .. } = moment.state else { return None };
+    let ClusterState::Broken { lacks } = moment.state else { return None };
     let violation = *moment.sim.violations().first()?;
     let statement = match violation.property {
         Property::LinearizableReads if let Some(statement) = stale_read(moment.session, violation) => statement,

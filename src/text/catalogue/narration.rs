@@ -1,14 +1,14 @@
-//! The localised narration of a run: a headline about the cluster's state, a line about the last change, and the reason
+//! The localised narration of a run: sentences for the headline, a line about the last change, and the reason
 //! for a node's state.
 //!
 //! `explain` decides what to say, and this file picks the message. Throughout, `need` is the size of a quorum, and
 //! `left` the number of voters that are running. `Terminology::pulls` is true for KRaft.
 
-use crate::explain::{Change, Headline, Reason, Write};
+use crate::explain::{Change, Reason, Write};
 use crate::raft::{ReplicaId, RoleKind};
 use crate::sim::Property;
 use crate::text::{Phrases, Referent, Sentence, selectable};
-use crate::{label, tr};
+use crate::tr;
 
 /// The context that the line below the headline needs, in addition to the change that it describes.
 #[derive(Clone, Copy, Debug)]
@@ -44,83 +44,46 @@ fn write_name(phrases: Phrases, write: Write) -> Sentence {
     selectable(Referent::Entry(write.offset), phrases.write(write.key, write.value))
 }
 
-/// Says which safety property is violated, or names the committed write that is missing, if there is one.
-fn violation_sentence(phrases: Phrases, property: Property, term: u32, missing_write: Option<Write>) -> Sentence {
-    let terminology = phrases.terminology();
-    if let Some(write) = missing_write {
-        return tr!(for phrases, "violated-write-lost", write = write_name(phrases, write));
-    }
-    let (commit_word, _) = terminology.committed;
-    match property {
-        Property::ElectionSafety => tr!(for phrases, "violated-election-safety", term = phrases.term(term)).capital(),
-        Property::LeaderAppendOnly => tr!(for phrases, "violated-leader-append-only"),
-        Property::LogMatching => {
-            tr!(for phrases, "violated-log-matching", index_word = terminology.place, term_word = terminology.epoch)
-        }
-        Property::LeaderCompleteness => {
-            tr!(for phrases, "violated-leader-completeness", entry_word = terminology.entry)
-        }
-        Property::StateMachineSafety => {
-            tr!(
-                for phrases,
-                "violated-state-machine-safety",
-                entries_word = terminology.entries,
-                index_word = terminology.place
-            )
-        }
-        Property::MonotonicEpoch => tr!(for phrases, "violated-monotonic-epoch", term_word = terminology.epoch),
-        Property::MonotonicCommit => tr!(for phrases, "violated-monotonic-commit", commit_word),
-        Property::HighWatermarkOnMajority => tr!(for phrases, "violated-high-watermark-on-majority"),
-        Property::LeaderHighWatermark => {
-            tr!(for phrases, "violated-leader-high-watermark", commit_word)
-        }
-        Property::LinearizableReads => tr!(for phrases, "violated-linearizable-reads"),
-        Property::ExactlyOnce => tr!(for phrases, "violated-exactly-once"),
-    }
-}
-
 impl Phrases {
-    /// The cluster's state in a few words.
-    pub fn headline(self, headline: &Headline) -> Sentence {
-        let term_name = |term| self.term(term);
-        match *headline {
-            Headline::Broken { property, epoch, lacks, .. } => violation_sentence(self, property, epoch, lacks),
-            Headline::Done(write) => tr!(for self, "headline-committed", write = write_name(self, write)),
-            Headline::Leaders(ref leaders) => {
-                let list = self.list(
-                    leaders
-                        .iter()
-                        .map(|&(node, term)| tr!(for self, "headline-leader-in-term", node, term = term_name(term))),
-                );
-                tr!(for self, "headline-leaders", count = leaders.len(), list)
-            }
-            Headline::TooFew { left: 0, .. } => tr!(for self, "headline-no-voters"),
-            Headline::TooFew { left, need } => tr!(for self, "headline-too-few", left, need),
-            Headline::Asks { candidate: node, votes, .. } => tr!(for self, "headline-candidate", node, votes).capital(),
-            Headline::Rivals { candidates, .. } => self.about_nodes("headline-candidates", candidates),
-            Headline::PreVote { candidates, votes, .. } => self.pre_vote(candidates, votes),
-            Headline::SplitVote { epoch, .. } => self.split_vote(epoch),
-            Headline::Nobody => tr!(for self, "headline-no-leader"),
-            // A write is in the logs of `count` voters, but is not committed yet.
-            Headline::Waits { write, on: count, need, is_old: is_from_older_term } => {
-                let write = write_name(self, write);
-                if count < need {
-                    let nodes = if self.terminology().pulls {
-                        label!(for self, "headline-controller-count", count)
-                    } else {
-                        label!(for self, "headline-node-count", count)
-                    };
-                    tr!(for self, "headline-replicating", write, nodes)
-                } else if is_from_older_term {
-                    tr!(for self, "headline-older-on-majority", write)
-                } else {
-                    tr!(for self, "headline-replicated", write)
-                }
-            }
-            Headline::Leads { leader, epoch: term, .. } => {
-                tr!(for self, "headline-leads", leader, term = term_name(term)).capital()
-            }
+    /// Says which safety property is violated, or names the committed write that is missing, if there is one.
+    pub fn violated(self, property: Property, term: u32, missing_write: Option<Write>) -> Sentence {
+        let terminology = self.terminology();
+        if let Some(write) = missing_write {
+            return tr!(for self, "violated-write-lost", write = write_name(self, write));
         }
+        let (commit_word, _) = terminology.committed;
+        match property {
+            Property::ElectionSafety => tr!(for self, "violated-election-safety", term = self.term(term)).capital(),
+            Property::LeaderAppendOnly => tr!(for self, "violated-leader-append-only"),
+            Property::LogMatching => {
+                tr!(for self, "violated-log-matching", index_word = terminology.place, term_word = terminology.epoch)
+            }
+            Property::LeaderCompleteness => {
+                tr!(for self, "violated-leader-completeness", entry_word = terminology.entry)
+            }
+            Property::StateMachineSafety => {
+                tr!(
+                    for self,
+                    "violated-state-machine-safety",
+                    entries_word = terminology.entries,
+                    index_word = terminology.place
+                )
+            }
+            Property::MonotonicEpoch => tr!(for self, "violated-monotonic-epoch", term_word = terminology.epoch),
+            Property::MonotonicCommit => tr!(for self, "violated-monotonic-commit", commit_word),
+            Property::HighWatermarkOnMajority => tr!(for self, "violated-high-watermark-on-majority"),
+            Property::LeaderHighWatermark => {
+                tr!(for self, "violated-leader-high-watermark", commit_word)
+            }
+            Property::LinearizableReads => tr!(for self, "violated-linearizable-reads"),
+            Property::ExactlyOnce => tr!(for self, "violated-exactly-once"),
+        }
+    }
+
+    /// Names the leaders of several terms.
+    pub fn leaders(self, leaders: &[(ReplicaId, u32)]) -> Sentence {
+        let leader_in_term = |&(node, term)| tr!(for self, "headline-leader-in-term", node, term = self.term(term));
+        tr!(for self, "headline-leaders", count = leaders.len(), list = self.list(leaders.iter().map(leader_in_term)))
     }
 
     /// One short sentence about the last change, for the line below the headline.

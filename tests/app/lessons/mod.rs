@@ -9,7 +9,7 @@ pub mod glossary;
 mod released;
 mod story;
 
-use raftwerk::internal::explain::{Headline, Write};
+use raftwerk::internal::explain::ClusterState;
 use raftwerk::internal::lesson::{
     self, Chapter, ChapterWording, Course, Lesson, LessonStart, Question, StudentResponse, Timing,
 };
@@ -175,17 +175,11 @@ fn translated(code: &str, all: &[Lesson], english: &[Lesson]) {
 
 #[test]
 fn a_headline_that_has_a_lesson_finds_it() {
-    let (need, write) = (3, Write { key: 0, value: 1, offset: 1 });
-    let headlines = [
-        Headline::Leaders(Vec::new()),
-        Headline::TooFew { left: 2, need },
-        Headline::Rivals { candidates: ReplicaSet::default(), need },
-        Headline::Waits { write, on: 1, need, is_old: false },
-        Headline::Waits { write, on: 3, need, is_old: true },
-    ];
+    let states =
+        [ClusterState::Leaders(Vec::new()), ClusterState::SplitVote { candidates: ReplicaSet::default(), epoch: 1 }];
     let english = all_lessons("en");
-    for headline in headlines {
-        let name = headline.lesson().expect("it has a lesson");
+    for state in states {
+        let name = state.lesson().expect("it has a lesson");
         assert!(english.iter().any(|lesson| lesson.name == name), "{name}");
     }
 }

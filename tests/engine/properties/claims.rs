@@ -4,7 +4,8 @@ use crate::properties::random::{Random, try_apply};
 use crate::seeds::{is_quick, seeds};
 use raftwerk::hunt::RandomRun;
 use raftwerk::internal::explain::{
-    Headline, Question, QuestionAnswer, ask, commit_status, headline, holders, is_superseded, prospect, reach, reason,
+    ClusterState, Question, QuestionAnswer, ask, cluster_state, commit_status, holders, is_superseded, prospect, reach,
+    reason,
 };
 use raftwerk::internal::page::{Logs, RunLogs, SlotState};
 use raftwerk::internal::report::wording;
@@ -278,23 +279,19 @@ fn headlines_and_conditions_agree_with_elections() {
             !sim.is_paused(id) && Election::hold(sim, id).won_term() > sim.status(id).map(|it| it.epoch)
         };
         let run = visit_states(seed, |sim, context| {
-            let said = headline(sim, None);
-            match said {
-                Headline::SplitVote { candidates, epoch } => {
+            match cluster_state(sim, None) {
+                ClusterState::SplitVote { candidates, epoch } => {
                     coverage.count("split", true);
                     assert!(candidates.iter().all(|id| Election::hold(sim, id).won_term() != Some(epoch)), "{context}");
                 }
-                Headline::TooFew { left, need } => {
+                ClusterState::TooFew => {
                     coverage.count("too_few", true);
-                    assert!(left < need && !sim.ids().any(|id| wins_later(sim, id)), "{context}");
-                }
-                Headline::Asks { votes, need, .. } | Headline::PreVote { votes, need, .. } => {
-                    assert!(votes < need, "{context}");
+                    assert!(!sim.ids().any(|id| wins_later(sim, id)), "{context}");
                 }
                 _ => {}
             }
             for language in LANGUAGES.iter().map(|it| it.phrases()) {
-                assert!(!language.headline(&said).is_empty() && !language.reason(reason(sim, ReplicaId(0))).is_empty());
+                assert!(!language.reason(reason(sim, ReplicaId(0))).is_empty());
             }
         });
         let session = Session::from_run(run.run()).expect("it opens");

@@ -10,7 +10,7 @@ use super::journal::{ANY_STEP, Change, Fact, Journal, is_rejection};
 use super::obstacles::AwaitedMessage;
 use super::succession::starts_campaign;
 use super::waiting::SLOWING_FAULTS;
-use crate::explain::{Headline, headline};
+use crate::explain::{ClusterState, cluster_state};
 use crate::outcome::candidate_status::{CandidateStatus, candidate_status};
 use crate::raft::{AnyNote, Ballot, Family, Log, ReplicaId, ReplicaSet, RoleKind};
 use crate::session::Session;
@@ -32,7 +32,7 @@ pub(super) fn seeks_votes(sim: &Sim, id: ReplicaId) -> bool {
 }
 
 fn is_in_split_vote(sim: &Sim, id: ReplicaId) -> bool {
-    matches!(headline(sim, None), Headline::SplitVote { candidates, .. } if candidates.contains(id))
+    matches!(cluster_state(sim, None), ClusterState::SplitVote { candidates, .. } if candidates.contains(id))
 }
 
 impl LostElection {

@@ -1,7 +1,7 @@
 //! Finds the questions that the user can ask about a moment of a run, and starts to answer one of them.
 //!
 //! A question is a [`Topic`], such as "Why did the leader step down?", and its answer is a [chain of
-//! causes](super::Chain). The topic of the moment's [`Headline`], the one-line summary that the page shows, is
+//! causes](super::Chain). The topic of the moment's headline, the one-line summary that the page shows, is
 //! preferred.
 
 use super::builder::{Builder, DETAIL, ESSENTIAL};
@@ -13,7 +13,7 @@ use super::journal::{ANY_STEP, Change, EVENTS_MAX, Fact, Journal};
 use super::results::ResultQuestion;
 use super::succession::starts_campaign;
 use crate::explain::stall::{Past, Stall, diagnose, without_quorum};
-use crate::explain::{Headline, headline, is_superseded, stored_log};
+use crate::explain::{ClusterState, cluster_state, is_superseded, stored_log};
 use crate::raft::{NoteCategory, ReplicaId};
 use crate::requests::{OpenRequest, Request, latest_of_user, open_requests};
 use crate::session::Session;
@@ -114,7 +114,7 @@ impl Inquiry {
     /// Why the cluster makes no progress, if it makes none.
     pub fn stall(&self) -> Option<Stall> {
         let session = &self.session;
-        if matches!(headline(session.sim(), None), Headline::TooFew { .. }) {
+        if matches!(cluster_state(session.sim(), None), ClusterState::TooFew) {
             return without_quorum(session.sim());
         }
         diagnose(

@@ -9,11 +9,12 @@
 
 mod answer;
 mod ask;
+mod change;
+mod cluster_state;
 pub mod dead_end;
 pub mod durability;
 mod election;
 mod entry;
-mod moment;
 pub mod pause;
 mod protection;
 mod reason;
@@ -23,6 +24,8 @@ mod trial;
 
 pub use answer::QuestionAnswer;
 pub use ask::{Question, ask};
+pub use change::{Change, change};
+pub use cluster_state::{ClusterState, Write, cluster_state, majority_state};
 pub(crate) use election::has_quorum;
 pub use election::{Prospect, prospect, reach};
 pub use election::{
@@ -31,8 +34,6 @@ pub use election::{
 };
 pub use entry::{acknowledged, commits_older_by_count, committed_entry, is_same_entry, stored_log};
 pub use entry::{commit_status, copies, entry_at, entry_on, holders, is_superseded};
-pub use moment::majority_headline;
-pub use moment::{Change, Headline, Write, change, headline};
 pub use protection::protected_property;
 pub use reason::{Reason, reason};
 pub(crate) use trial::rejects_until_timer_fires;

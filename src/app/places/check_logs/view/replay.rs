@@ -7,7 +7,6 @@
 use crate::app::stage::cluster::view::messages::{Flight, MessageStyle};
 use crate::app::stage::cluster::view::scene::{Node, Scene};
 use crate::app::stage::timeline::view::leader_timeline::{Campaign, LeaderPeriod, LeaderTimeline};
-use crate::explain::Headline;
 use crate::raft::{ReplicaId, ReplicaSet, RoleKind, Rpc, Traffic};
 use crate::report::logs::names::{node_name, plain, response_outcome, trace_family, trace_terminology};
 use crate::report::narration::summary::Narration;
@@ -220,13 +219,15 @@ pub fn narration(replay: &Replay) -> Narration {
     };
     let mut leaders: Vec<_> = joined_nodes(replay).filter_map(leader_and_term).collect();
     leaders.sort_by_key(|&(_, term)| std::cmp::Reverse(term));
-    let sentence = |headline| phrases(replay).headline(&headline);
     let headline = match replay.leadership().and_then(|election| Some((election.leader?, election.term))) {
         // Two nodes lead the highest term, which violates Election Safety.
         _ if matches!(leaders[..], [(_, highest_term), (_, second_term), ..] if highest_term == second_term) => {
-            sentence(Headline::Leaders(leaders))
+            phrases(replay).leaders(&leaders)
         }
-        Some((leader, Some(epoch))) => sentence(Headline::Leads { leader, epoch, is_alone: false }),
+        Some((leader, Some(epoch))) => {
+            let phrases = phrases(replay);
+            tr!(for phrases, "headline-leads", leader, term = phrases.term(epoch)).capital()
+        }
         Some((leader, None)) => tr!("trace-event-is-leader", node = log_event::node(leader)),
         None if replay.outage().is_some() => tr!("trace-no-leader"),
         None => tr!("trace-leader-unknown"),

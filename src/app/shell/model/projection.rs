@@ -37,6 +37,7 @@ impl Page {
         let [main_scene, compared_scene] = [Side::Main, Side::Compared].map(|side| self.source().scene(side));
         self.scene = main_scene;
         project_narrated_messages(self);
+        self.scene = self.scene.take().map(|scene| self.context().with_lesson_notes(scene));
         let is_simple_sandbox = self.source().controls().is_simple_sandbox;
         self.playback.is_simple_sandbox = is_simple_sandbox;
         self.playback.shows_moves = self.context().has_authors_moves();

@@ -4,13 +4,12 @@
 use super::narrated::message_details;
 use super::page::Page;
 use super::source::choice::source_in;
-use super::source::interface::{Side, Source};
+use super::source::interface::Source;
 use crate::app::common::model::route::Route;
 use crate::app::panels::protocol_view::model::contents::Widths;
 use crate::app::panels::protocol_view::model::workspace::Arrangement;
 use crate::app::stage::callout::view::content::Callout;
 use crate::app::stage::cluster::view::arrows::{DETAILED_NODES_MAX, MessageDetails};
-use crate::app::stage::cluster::view::badges::Badges;
 use crate::app::stage::cluster::view::bands::Band;
 use crate::app::stage::cluster::view::clients::NamedClient;
 use crate::app::stage::cluster::view::request_receipt::RequestReceipt;
@@ -172,7 +171,6 @@ pub struct ComparedSide {
     pub headlines: [String; 2],
     pub playhead_us: u64,
     pub scene: Rc<Scene>,
-    pub badges: Rc<[Badges]>,
     pub request_receipt: Option<RequestReceipt>,
     pub table: Option<Rc<NodeTable>>,
 }
@@ -184,7 +182,6 @@ impl ComparedSide {
             headlines: source.side_headlines().unwrap_or_default(),
             playhead_us: run.compared_run?.session().playhead_us(),
             scene: Rc::new(page.compared_scene()?.clone()),
-            badges: source.badges(Side::Compared).into(),
             request_receipt: source.compared_receipt(),
             table: table_space.and_then(|space| source.compared_table(space.width_rem)).map(Rc::new),
         })
@@ -195,7 +192,6 @@ pub struct Slide {
     pub layout: SlideLayout,
     pub text: SlideText,
     pub scene: Rc<Scene>,
-    pub badges: Rc<[Badges]>,
     pub bands: Vec<Band>,
     pub clients: Rc<[NamedClient]>,
     pub client_count: u8,
@@ -277,7 +273,6 @@ impl Slide {
             differences: source.differences(),
             compared,
             scene: Rc::new(page.scene.clone()?),
-            badges: run.with_lesson_notes(source.badges(Side::Main)).into(),
             bands: source.bands(),
             clients: source.clients().into(),
             client_count: source.client_count(),

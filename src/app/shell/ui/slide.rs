@@ -58,7 +58,6 @@ fn compared_view(side: &ComparedSide, viewport: &Viewport) -> Option<Html> {
                 selected={None}
                 pointed={ReplicaSet::default()}
                 size={Some((layout.area().width, layout.area().height))}
-                badges={side.badges.clone()}
                 request_receipt={side.request_receipt.clone()}
                 on_press={Callback::noop()}
             />
@@ -85,7 +84,6 @@ impl SlideView {
             rem,
             has_client: true,
         });
-        viewport.badges = slide.badges.clone();
         viewport.clients = slide.clients.clone();
         viewport.client_count = slide.client_count;
         viewport.request_receipt.clone_from(&slide.request_receipt);
@@ -93,7 +91,6 @@ impl SlideView {
         viewport.lay_out(&slide.scene, at_us, &[]);
         if let Some(side) = &slide.compared {
             compared_viewport.area = viewport.area;
-            compared_viewport.badges = side.badges.clone();
             compared_viewport.request_receipt.clone_from(&side.request_receipt);
             compared_viewport.lay_out(&side.scene, side.playhead_us, &[]);
         }
@@ -159,7 +156,6 @@ impl SlideView {
                     selected={None}
                     pointed={ReplicaSet::default()}
                     size={Some((layout.area().width, layout.area().height))}
-                    badges={slide.badges.clone()}
                     clients={slide.clients.clone()}
                     request_receipt={slide.request_receipt.clone()}
                     groups={slide.bands.clone()}

@@ -1,7 +1,7 @@
 //! Caches the [view of one node](crate::app::stage::viewpoint), which shows only what that node knows. There is one for
 //! the run on screen, and one for a run that is compared with it.
 
-use crate::app::stage::cluster::view::picture::Picture;
+use crate::app::stage::cluster::view::scene::Scene;
 use crate::app::stage::run::model::comparison::ComparedRun;
 use crate::app::stage::run::model::context::RunContext;
 use crate::app::stage::viewpoint::view::observations::Observations;
@@ -11,7 +11,7 @@ use crate::session::Session;
 #[derive(Clone, Debug)]
 pub struct NodeView {
     pub observations: Observations,
-    pub picture: Picture,
+    pub scene: Scene,
 }
 
 /// Both are `None` while the whole cluster is shown.
@@ -30,7 +30,7 @@ impl NodeViews {
                 session.zip(run_context.viewer()).filter(|(session, node)| node.0 < session.sim().replicas())?;
             let mut observations = view.map_or_else(|| Observations::new(session, node), |view| view.observations);
             observations.catch_up(session, node);
-            Some(NodeView { picture: Picture::observed(session, &observations), observations })
+            Some(NodeView { scene: Scene::observed(session, &observations), observations })
         };
         Self {
             main: update_view(self.main, run_context.session),

@@ -66,7 +66,6 @@ pub fn compared_run_view(
             <ClusterView
                 arrows={viewport.motion.arrows()}
                 scene={Rc::new(compared_run.scene().clone())}
-                badges={viewport.badges.clone()}
                 request_receipt={viewport.request_receipt.clone()}
                 layout={layout.clone()}
                 motion={viewport.motion.clone()}

@@ -4,7 +4,7 @@ use crate::app::panels::executor::view::other_mode::Mirror;
 use crate::app::panels::executor::view::queues::ExecutorSnapshot;
 use crate::app::panels::sequence::view::activity::Activity;
 use crate::app::panels::sequence::view::content::sequence;
-use crate::app::stage::cluster::view::badges::badges;
+use crate::app::stage::cluster::view::badges::Badges;
 use crate::app::stage::node_table::view::run::{TableOptions, node_table};
 use crate::app::stage::node_table::view::table::CellMark;
 use crate::raft::{Family, ReplicaId};
@@ -43,10 +43,10 @@ fn a_slow_sync_appears_in_the_cluster_view_the_executor_panel_and_the_diagram() 
     act(&mut session, Some(leader), DiskOperation::SetDurations(Durations::new(1_400_000, 0, 0, SyncMode::Blocking)));
     write(&mut session, leader, 1);
     wait(&mut session, 0);
-    assert_eq!(badges(&session, false)[leader.index()].work_text.as_deref(), Some("sync, 1 queued"));
+    assert_eq!(Badges::of(&session, leader, false).work_text.as_deref(), Some("sync, 1 queued"));
     wait(&mut session, 1_050_000);
 
-    assert_eq!(badges(&session, false)[leader.index()].work_text.as_deref(), Some("sync, heartbeat waiting"));
+    assert_eq!(Badges::of(&session, leader, false).work_text.as_deref(), Some("sync, heartbeat waiting"));
     let executor = ExecutorSnapshot::new(&session, session.sim(), None, &[]).nodes.remove(leader.index());
     let (_, progress) = executor.blocking_task.unwrap();
     assert_eq!((progress.text.as_str(), progress.percent), ("sync: 1.050 s of 1.400 s", 75));

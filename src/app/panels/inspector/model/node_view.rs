@@ -13,7 +13,7 @@ pub fn node_view_card(run: RunContext<'_>, node_view: &NodeView) -> Option<Inspe
     let session = run.session?;
     if let Some(Selected::Node(id)) = run.view_state.subject() {
         // The node's accessible name in the picture already describes it as the viewing node knows it.
-        let description = node_view.picture.scene.nodes.get(id.index())?.name.clone().into();
+        let description = node_view.scene.nodes.get(id.index())?.name.clone().into();
         // Any other node gets a button that switches to its point of view.
         let viewpoint_offer = (id != node_view.observations.node).then(|| node_view_offer(id));
         return Some(Inspection {

@@ -4,6 +4,7 @@
 //! In a [`Replay`], `minds()` are the inferred states of the nodes, `turns` their role changes, and `faults` the
 //! violations found.
 
+use crate::app::stage::cluster::view::badges::Badges;
 use crate::app::stage::cluster::view::messages::{Flight, MessageStyle};
 use crate::app::stage::cluster::view::scene::{Node, Scene};
 use crate::app::stage::timeline::view::leader_timeline::{Campaign, LeaderPeriod, LeaderTimeline};
@@ -107,6 +108,7 @@ pub fn scene(replay: &Replay) -> Scene {
         let term = known_term.unwrap_or(0);
         let name = &replay.trace.names[id.index()];
         Rc::new(Node {
+            badges: Badges { name: replay.trace.names.get(id.index()).cloned(), ..Badges::default() },
             id,
             label: crate::report::logs::names::label(&replay.trace.names, name),
             name: plain(&replay.trace, &phrases(replay).replica_name(id, status, known_term, false, None)),

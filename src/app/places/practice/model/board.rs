@@ -8,8 +8,7 @@ use super::logs::{LogTable, append_logs, deciding_node_logs, election_logs};
 use super::replay::session_at;
 use super::statement::exhibits;
 use crate::app::panels::inspector::view::event::EventView;
-use crate::app::stage::cluster::view::badges::badges;
-use crate::app::stage::cluster::view::picture::Picture;
+use crate::app::stage::cluster::view::badges::Badges;
 use crate::app::stage::cluster::view::scene::{Node, Scene, blank_node, local_node, scene};
 use crate::app::stage::node_table::view::run::{TableOptions, node_table};
 use crate::app::stage::viewpoint::view::observations::Observations;
@@ -25,7 +24,7 @@ use std::rc::Rc;
 
 #[derive(Clone, Debug)]
 pub struct Board {
-    pub picture: Picture,
+    pub scene: Scene,
     pub at_us: u64,
     /// The inspector's card for the message.
     pub message_card: Option<EventView>,
@@ -62,7 +61,7 @@ impl Board {
             (None, _) => Self::of_delivery(attempt).expect("the next event of a decision is a delivery"),
         };
         // The notice of a disabled rule would cover a node.
-        board.picture.scene.changed_rules_notice.clear();
+        board.scene.changed_rules_notice.clear();
         board.link.take_if(|_| attempt.complete_answer().is_none());
         board
     }
@@ -73,7 +72,7 @@ impl Board {
             node_table(session, &TableOptions { width_rem: TABLE_REM, prefers_logs: true, ..TableOptions::default() });
         let (keeps_tally, is_single_step) = (false, false);
         Self {
-            picture: Picture { scene: Scene { client: None, ..scene(session) }, badges: badges(session, keeps_tally) },
+            scene: Scene { client: None, ..scene(session) }.with_badges(|id| Badges::of(session, id, keeps_tally)),
             at_us: session.playhead_us(),
             message_card: None,
             logs: LogTable { table: Rc::new(table), actions: Vec::new() },
@@ -107,7 +106,7 @@ impl Board {
         };
         let scene = Scene::of_nodes(session.sim().ids().map(to_scene_node).map(Rc::new).collect());
         Self {
-            picture: Picture { scene, badges: Vec::new() },
+            scene,
             at_us: 0,
             message_card: None,
             logs: election_logs(election),
@@ -140,14 +139,14 @@ impl Board {
             return Some(Self { message_card, caption, link, ..Self::of_cluster(&session) });
         }
         let observations = Observations::new(&session, event_name.place());
-        let picture = if is_unanswered {
-            Picture::receiving(&session, &observations, message_of(event_name)?)?
+        let scene = if is_unanswered {
+            Scene::receiving(&session, &observations, message_of(event_name)?)?
         } else {
-            Picture::observed(&session, &observations)
+            Scene::observed(&session, &observations)
         };
         let logs = log_table(attempt, event_index, session.sim())?;
         let at_us = session.playhead_us();
-        Some(Self { picture, at_us, message_card, logs, selected_winners: ReplicaSet::default(), caption, link })
+        Some(Self { scene, at_us, message_card, logs, selected_winners: ReplicaSet::default(), caption, link })
     }
 }
 

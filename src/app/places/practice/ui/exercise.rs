@@ -16,7 +16,7 @@ use crate::app::places::practice::model::{AnswerMsg, Attempt};
 use crate::app::stage::cluster::model::actions::Selected;
 use crate::app::stage::cluster::ui::standalone::StandaloneCluster;
 use crate::app::stage::cluster::ui::term_colours::set_visible_terms;
-use crate::app::stage::cluster::view::picture::Picture;
+use crate::app::stage::cluster::view::scene::Scene;
 use crate::app::stage::node_table::ui::legend::legend;
 use crate::app::stage::node_table::ui::table::Table;
 use crate::app::stage::run::model::effect::Effect;
@@ -29,9 +29,9 @@ use crate::report::wording::{self, language, selected_language};
 use yew::prelude::*;
 
 /// The accessible name of a picture whose nodes cannot be selected.
-fn describe(picture: &Picture) -> String {
-    let names = picture.scene.nodes.iter().map(|node| node.name.clone());
-    let tallies = picture.badges.iter().map(|badges| badges.tally_text.clone()).filter(|tally| !tally.is_empty());
+fn describe(scene: &Scene) -> String {
+    let names = scene.nodes.iter().map(|node| node.name.clone());
+    let tallies = scene.nodes.iter().map(|node| node.badges.tally_text.clone()).filter(|tally| !tally.is_empty());
     wording::join_list(names.chain(tallies))
 }
 
@@ -176,10 +176,10 @@ pub(super) fn exercise_layout(
         _ => None,
     };
     // Assign colours to the terms on screen.
-    set_visible_terms(board.logs.table.terms().chain(board.picture.scene.nodes.iter().map(|node_name| node_name.term)));
+    set_visible_terms(board.logs.table.terms().chain(board.scene.nodes.iter().map(|node_name| node_name.term)));
     let replay_caption = attempt.replay.as_ref().map(|_| board.caption.clone());
     let has_reduced_motion = prefers_reduced_motion();
-    let description = on_select.is_none().then(|| describe(&board.picture));
+    let description = on_select.is_none().then(|| describe(&board.scene));
     // Once the student has answered, they can switch between the receiver's view and the whole cluster.
     let receiver_name = board
         .message_card
@@ -193,7 +193,7 @@ pub(super) fn exercise_layout(
             { statement }
             <div class="picture" role={on_select.is_none().then_some("img")} aria-label={description}>
                 <StandaloneCluster
-                    picture={board.picture}
+                    scene={board.scene}
                     at_us={board.at_us}
                     is_still={has_reduced_motion}
                     selected_nodes={board.selected_winners}

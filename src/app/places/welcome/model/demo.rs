@@ -29,14 +29,18 @@ pub struct Demo {
 }
 
 /// The cluster in a beginner's words: with roles, but without terms, and without the followers' acknowledgements.
-fn simplified_scene(session: &Session) -> Scene {
+/// Each node shows its stored value, such as "x = 1" (key 0 is `x`), and the votes that it has collected.
+fn simplified_scene(session: &Session, keeps_tally: bool) -> Scene {
     let mut scene = SceneSimplifier::new(session, Vocabulary::Roles, None).simplify(scene(session));
     // The label of an acknowledgement would cover the stored values. So of the responses in flight, only votes and
     // replies to the client are kept.
     scene.flights.retain(|flight| {
         flight.style != MessageStyle::Response || flight.traffic == Traffic::Votes || client_number(flight.to).is_some()
     });
-    scene
+    scene.with_badges(|id| Badges {
+        value: values_in_log(session.sim(), id).last().map(|value| language().write(0, value)),
+        ..Badges::of_ballot(session, Ballot::of(session, id, keeps_tally))
+    })
 }
 
 fn perform(session: &mut Session, action: ClusterAction) {
@@ -55,7 +59,13 @@ impl Default for Demo {
         while !session.has_messages_in_flight() && session.step() {}
         let mut playback = PlaybackState::default();
         playback.play();
-        Self { scene: simplified_scene(&session), session, playback, has_acted: false, has_lost_leader: false }
+        Self {
+            scene: simplified_scene(&session, /* keeps_tally */ false),
+            session,
+            playback,
+            has_acted: false,
+            has_lost_leader: false,
+        }
     }
 }
 
@@ -65,7 +75,7 @@ impl Demo {
         // There is no narration, so playback waits for 0 words to be read.
         let has_stepped = self.playback.tick(elapsed_ms, &mut self.session, &self.scene, 0).has_stepped;
         if has_stepped {
-            self.scene = simplified_scene(&self.session);
+            self.scene = simplified_scene(&self.session, self.has_lost_leader);
         }
         has_stepped
     }
@@ -95,7 +105,7 @@ impl Demo {
                 break;
             }
         }
-        self.scene = simplified_scene(&self.session);
+        self.scene = simplified_scene(&self.session, self.has_lost_leader);
     }
 
     /// Goes to the settled state without animation.
@@ -114,23 +124,13 @@ impl Demo {
             ClusterAction::Restart { node, is_wiped: false }
         };
         perform(&mut self.session, action);
-        (self.scene, self.has_acted) = (simplified_scene(&self.session), true);
+        (self.scene, self.has_acted) = (simplified_scene(&self.session, self.has_lost_leader), true);
         self.playback.play();
     }
 
     /// The URL with which the sandbox continues this run, once the visitor has acted on it.
     pub fn link(&self) -> Option<String> {
         self.has_acted.then(|| format!("#{}", self.session.run().to_link()))
-    }
-
-    /// The marks on each node: its stored value, such as "x = 1" (key 0 is `x`), and the votes that it has collected.
-    pub fn badges(&self) -> Vec<Badges> {
-        let (session, sim) = (&self.session, self.session.sim());
-        let badges = |id| Badges {
-            value: values_in_log(sim, id).last().map(|value| language().write(0, value)),
-            ..Badges::of_ballot(session, Ballot::of(session, id, self.has_lost_leader))
-        };
-        sim.ids().map(badges).collect()
     }
 
     /// The client, which shows "x = 1" as saved once its write is acknowledged.

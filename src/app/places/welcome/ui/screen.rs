@@ -6,7 +6,6 @@ use crate::app::common::ui::button::{Button, ButtonKind, ButtonSize};
 use crate::app::places::welcome::model::demo::Demo;
 use crate::app::stage::cluster::ui::standalone::StandaloneCluster;
 use crate::app::stage::cluster::view::carried_entries::entries_by_message;
-use crate::app::stage::cluster::view::picture::Picture;
 use crate::label;
 use crate::lesson::story;
 use std::rc::Rc;
@@ -68,7 +67,6 @@ pub fn Welcome(WelcomeProps { has_reduced_motion, on_sandbox, on_election, on_kr
         })
     });
     let demo = demo.borrow();
-    let picture = Picture { scene: demo.scene.clone(), badges: demo.badges() };
     let (status_text, invitation) = demo.caption();
     html! {
         <>
@@ -89,7 +87,7 @@ pub fn Welcome(WelcomeProps { has_reduced_motion, on_sandbox, on_election, on_kr
             </section>
             <div class="demo before-terms">
                 <StandaloneCluster
-                    {picture}
+                    scene={demo.scene.clone()}
                     clients={Rc::from([demo.client()])}
                     referenced_nodes={demo.leader_to_crash()}
                     entries_by_message={entries_by_message(&demo.session)}

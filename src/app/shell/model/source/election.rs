@@ -10,13 +10,12 @@ use super::run::RunSource;
 use crate::app::panels::protocol_view::model::contents::{Contents, Widths};
 use crate::app::panels::protocol_view::model::workspace::Arrangement;
 use crate::app::stage::callout::view::content::Callout;
-use crate::app::stage::cluster::view::badges::Badges;
 use crate::app::stage::cluster::view::scene::Scene;
 use crate::app::stage::election::view::{election_scene, vocabulary};
 use crate::app::stage::run::model::controls::{Controls, PlaybackControls};
 use crate::app::stage::run::model::protocol_view::Pane;
 use crate::app::stage::steps::view::list::{ListedStep, every_step};
-use crate::app::stage::story::view::badges::story_badges;
+use crate::app::stage::story::view::badges::with_story_badges;
 use crate::app::stage::story::view::callout::story_callout;
 use crate::app::stage::timeline::view::content::Timeline;
 use crate::report::narration::summary::Narration;
@@ -30,15 +29,9 @@ pub struct ElectionSource<'a> {
 
 impl Source for ElectionSource<'_> {
     fn scene(&self, side: Side) -> Option<Scene> {
-        side.session(self.run_source.context).map(election_scene)
-    }
-
-    fn badges(&self, side: Side) -> Vec<Badges> {
+        let session = side.session(self.run_source.context)?;
         // The winner keeps showing the votes that elected it.
-        let keeps_tally = true;
-        side.session(self.run_source.context)
-            .map(|session| story_badges(session, vocabulary(session), keeps_tally))
-            .unwrap_or_default()
+        Some(with_story_badges(election_scene(session), session, vocabulary(session), /* keeps_tally */ true))
     }
 
     fn callout(&self) -> Option<Callout> {

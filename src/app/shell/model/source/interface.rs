@@ -5,7 +5,6 @@ use crate::app::panels::protocol_view::model::contents::{Contents, Widths};
 use crate::app::panels::protocol_view::model::workspace::Arrangement;
 use crate::app::stage::callout::view::content::Callout;
 use crate::app::stage::chapter::model::content::Card;
-use crate::app::stage::cluster::view::badges::Badges;
 use crate::app::stage::cluster::view::bands::Band;
 use crate::app::stage::cluster::view::carried_entries::CarriedEntriesByMessage;
 use crate::app::stage::cluster::view::clients::NamedClient;
@@ -45,11 +44,6 @@ impl Side {
 pub trait Source {
     /// Builds the content of a cluster view. The page keeps it until the next change.
     fn scene(&self, side: Side) -> Option<Scene>;
-
-    /// The extra marks on each node, such as a candidate's tally of votes, by node id.
-    fn badges(&self, _side: Side) -> Vec<Badges> {
-        Vec::new()
-    }
 
     /// The clients that are drawn with their names and the results of their requests.
     fn clients(&self) -> Vec<NamedClient> {

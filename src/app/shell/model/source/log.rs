@@ -6,7 +6,6 @@ use crate::app::panels::protocol_view::model::contents::{Contents, Widths};
 use crate::app::panels::protocol_view::model::workspace::Arrangement;
 use crate::app::places::check_logs::model::state::ImportedLogs;
 use crate::app::places::check_logs::view::replay;
-use crate::app::stage::cluster::view::badges::Badges;
 use crate::app::stage::cluster::view::scene::Scene;
 use crate::app::stage::run::model::context::RunContext;
 use crate::app::stage::run::model::controls::{Controls, PlaybackControls};
@@ -24,11 +23,6 @@ impl Source for LogSource<'_> {
     /// `None` if the logs could not be read. They are never compared with a second run.
     fn scene(&self, side: Side) -> Option<Scene> {
         self.log.replay.as_deref().ok().filter(|_| side == Side::Main).map(replay::scene)
-    }
-
-    fn badges(&self, _side: Side) -> Vec<Badges> {
-        let names = self.log.replay.iter().flat_map(|replay| &replay.trace.names);
-        names.map(|name| Badges { name: Some(name.clone()), ..Badges::default() }).collect()
     }
 
     fn arrangement(&self, screen_rem: (f64, f64)) -> Arrangement {

@@ -8,7 +8,6 @@ use crate::app::panels::protocol_view::model::contents::{Contents, Widths};
 use crate::app::panels::protocol_view::model::workspace::Arrangement;
 use crate::app::stage::callout::view::content::Callout;
 use crate::app::stage::chapter::model::content::Card;
-use crate::app::stage::cluster::view::badges::Badges;
 use crate::app::stage::cluster::view::scene::Scene;
 use crate::app::stage::node_table::view::columns::LogSpace;
 use crate::app::stage::node_table::view::table::NodeTable;
@@ -50,17 +49,13 @@ impl Source for NodeSource<'_> {
     fn scene(&self, side: Side) -> Option<Scene> {
         let Some(view) = self.view_of(side) else { return self.run_source.scene(side) };
         let context = self.run_source.context;
-        let mut scene = view.picture.scene.clone();
+        let mut scene = view.scene.clone();
         let trace = view.observations.last_trace(side.session(context)?);
         let is_old = trace.iter().all(|event| event.at_us + ARROW_AGE_MAX_US < self.session.playhead_us());
         if is_old && context.compared_run.is_some() && !context.is_free_run() {
             scene.flights.clear();
         }
         Some(scene)
-    }
-
-    fn badges(&self, side: Side) -> Vec<Badges> {
-        self.view_of(side).map_or_else(|| self.run_source.badges(side), |view| view.picture.badges.clone())
     }
 
     fn callout(&self) -> Option<Callout> {

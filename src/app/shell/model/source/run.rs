@@ -11,10 +11,11 @@ use crate::app::stage::callout::view::content::Callout;
 use crate::app::stage::chapter::model::card::card;
 use crate::app::stage::chapter::model::content::Card;
 use crate::app::stage::chapter::model::majorities::bands;
-use crate::app::stage::cluster::view::badges::{Badges, badges, show_waiting_fetches};
+use crate::app::stage::cluster::view::badges::{Badges, fetch_waits_at};
 use crate::app::stage::cluster::view::bands::Band;
 use crate::app::stage::cluster::view::carried_entries::{CarriedEntriesByMessage, entries_by_message};
 use crate::app::stage::cluster::view::clients::NamedClient;
+use crate::app::stage::cluster::view::placement::DETAILED_NODES_MAX;
 use crate::app::stage::cluster::view::receipts::named_clients;
 use crate::app::stage::cluster::view::request_receipt::RequestReceipt;
 use crate::app::stage::cluster::view::requests::{show_last_request, shown_receipt};
@@ -98,19 +99,16 @@ impl Source for RunSource<'_> {
             finish_lost_arrows(&mut scene, session);
             show_last_request(&mut scene, session);
         }
-        Some(scene)
-    }
-
-    fn badges(&self, side: Side) -> Vec<Badges> {
-        let is_main = side == Side::Main;
-        let shows_preview = is_main && self.context.view_state.is_setting_up();
-        let Some(session) = side.session(self.context).filter(|_| !shows_preview) else { return Vec::new() };
+        let shows_preview = side == Side::Main && self.context.view_state.is_setting_up();
+        let Some(session) = side.session(self.context).filter(|_| !shows_preview) else { return Some(scene) };
         // While a lesson's text is about the votes, the leader keeps showing those that elected it.
-        let mut badges = badges(session, is_main && self.context.refers_to_votes());
-        if self.context.is_sandbox() {
-            show_waiting_fetches(&mut badges, session.sim());
-        }
-        badges
+        let keeps_tally = side == Side::Main && self.context.refers_to_votes();
+        // In a large cluster, the nodes stand too close together to draw a waiting Fetch for each follower.
+        let shows_fetches = self.context.is_sandbox() && scene.nodes.len() <= DETAILED_NODES_MAX;
+        Some(scene.with_badges(|id| Badges {
+            fetch_waits_at: fetch_waits_at(session.sim(), id).filter(|_| shows_fetches),
+            ..Badges::of(session, id, keeps_tally)
+        }))
     }
 
     /// Clients are named only in chapters that show the responses they receive. The current sentence may refer to one.

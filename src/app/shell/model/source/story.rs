@@ -11,7 +11,6 @@ use crate::app::panels::protocol_view::model::contents::{Contents, Widths, run_t
 use crate::app::panels::protocol_view::model::workspace::Arrangement;
 use crate::app::stage::callout::view::content::Callout;
 use crate::app::stage::chapter::model::content::Card;
-use crate::app::stage::cluster::view::badges::Badges;
 use crate::app::stage::cluster::view::carried_entries::CarriedEntriesByMessage;
 use crate::app::stage::cluster::view::clients::NamedClient;
 use crate::app::stage::cluster::view::scene::Scene;
@@ -23,7 +22,7 @@ use crate::app::stage::run::model::offer::Menu;
 use crate::app::stage::run::model::protocol_view::Pane;
 use crate::app::stage::story::model::card::story_card;
 use crate::app::stage::story::model::menu::menu;
-use crate::app::stage::story::view::badges::{add_highest_bids, add_remaining_times, story_badges};
+use crate::app::stage::story::view::badges::{add_highest_bids, add_remaining_times, with_story_badges};
 use crate::app::stage::story::view::bidders::{bid_flights, mark_endless_wait, named_bidder, next_change_us};
 use crate::app::stage::story::view::callout::story_callout;
 use crate::app::stage::story::view::scene::{DRAWN_TIMEOUT_MAX_US, SceneSimplifier, with_prices};
@@ -95,23 +94,20 @@ impl Source for StorySource<'_> {
         if self.shows_bidders() {
             scene.flights.extend(bid_flights(self.session, self.vocabulary()).into_iter().map(Rc::new));
         }
-        Some(scene)
-    }
-
-    /// One node's view and the preview of a new cluster keep their own badges. Otherwise the story's replace them.
-    fn badges(&self, side: Side) -> Vec<Badges> {
+        // One node's view and the preview of a new cluster keep their own badges. Otherwise the story's replace them.
         let session = side
             .session(self.context)
             .filter(|_| self.context.viewer().is_none() && !self.context.view_state.is_setting_up());
-        let Some(session) = session else { return self.base.badges(side) };
-        let mut badges = story_badges(session, self.vocabulary(), side == Side::Main && self.context.refers_to_votes());
-        if let Some(scene) = self.shows_time_left().then(|| self.base.scene(side)).flatten() {
-            add_remaining_times(&mut badges, &scene, session);
+        let Some(session) = session else { return Some(scene) };
+        let keeps_tally = side == Side::Main && self.context.refers_to_votes();
+        let mut scene = with_story_badges(scene, session, self.vocabulary(), keeps_tally);
+        if self.shows_time_left() {
+            add_remaining_times(&mut scene, session);
         }
         if let Some(beat) = self.context.reached_beat() {
-            add_highest_bids(&mut badges, beat, session);
+            add_highest_bids(&mut scene, beat, session);
         }
-        badges
+        Some(scene)
     }
 
     fn clients(&self) -> Vec<NamedClient> {

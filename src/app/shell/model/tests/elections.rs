@@ -1,5 +1,4 @@
 use super::Visit;
-use crate::app::shell::model::source::interface::Side;
 use crate::app::stage::node_table::view::width::TableWidth;
 use crate::app::stage::playback::model::player::PlaybackMsg;
 use crate::app::stage::run::model::branch_message::BranchMsg;
@@ -70,7 +69,7 @@ fn a_rejected_candidate_keeps_its_rejections_and_is_told_why() {
         crate::internal::report::headline(session(&visit)).reason.plain(&[]),
         "Too many voters have more up-to-date logs."
     );
-    let badges = &visit.page.source().badges(Side::Main)[3];
+    let badges = &visit.page.scene.as_ref().unwrap().nodes[3].badges;
     assert_eq!([&badges.tally_text, &badges.rejections_text], ["votes from 4", "rejected by 1, 2, 3, 5"]);
 }
 

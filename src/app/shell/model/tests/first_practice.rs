@@ -21,7 +21,7 @@ fn attempt(tab: &BrowserTab) -> &Attempt {
 fn the_first_run_starts_with_a_vote_for_the_only_candidate() {
     let tab = BrowserTab::open("?practice=node");
     assert_eq!(attempt(&tab).current_field(), Some(Field::VoteGranted));
-    let nodes = Board::of(attempt(&tab)).picture.scene.nodes;
+    let nodes = Board::of(attempt(&tab)).scene.nodes;
     let roles: Vec<_> = nodes.iter().map(|node| node.state_word).filter(|word| !word.is_empty()).collect();
     assert_eq!(roles, ["follower", "candidate"]);
 }

@@ -5,7 +5,7 @@ use crate::app::panels::inspector::model::card::Inspection;
 use crate::app::panels::inspector::view::event::EventStatus;
 use crate::app::shell::model::message::PageMsg;
 use crate::app::stage::cluster::model::actions::{ClusterAction, Selected};
-use crate::app::stage::cluster::view::badges::badges;
+use crate::app::stage::cluster::view::badges::Badges;
 use crate::app::stage::playback::model::player::PlaybackMsg;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::toolbar::{NodeTool, ToolbarMsg};
@@ -63,7 +63,8 @@ impl Visit {
     }
 
     fn shown_votes(&self) -> Vec<Option<u8>> {
-        badges(self.page.session().unwrap(), false).iter().map(|badges| badges.voted_for.map(|id| id.0 + 1)).collect()
+        let session = self.page.session().unwrap();
+        session.sim().ids().map(|id| Badges::of(session, id, false).voted_for.map(|id| id.0 + 1)).collect()
     }
 }
 

@@ -6,7 +6,6 @@ use super::tab::{BrowserTab, STORY, TOUR};
 use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::model::narrated::message_details;
 use crate::app::shell::model::page::Page;
-use crate::app::shell::model::source::interface::Side;
 use crate::app::stage::callout::view::placement::place_whole_bubble;
 use crate::app::stage::cluster::view::arrows::{Arrow, Arrows, MarkKind};
 use crate::app::stage::cluster::view::key::{Key, Symbol};
@@ -27,8 +26,7 @@ const LAPTOP_IN_STORY: StageArea = StageArea { width: 592.0, height: 598.0, ..LA
 pub fn picture(page: &Page) -> (SceneLayout, Arrows) {
     let (scene, source) = (page.scene.as_ref().unwrap(), page.source());
     let area = if page.context().story().is_some() { LAPTOP_IN_STORY } else { LAPTOP };
-    let mut layout = SceneLayout::new(scene, &area, &source.clients());
-    layout.nodes = layout.lay_out_nodes(scene, &page.context().with_lesson_notes(source.badges(Side::Main)));
+    let layout = SceneLayout::new(scene, &area, &source.clients());
     let (details, at_us) = (message_details(page, None), page.playhead_us().unwrap());
     let arrows = Arrows::new(scene, &layout, &details, at_us, &Arrows::default());
     (layout, arrows)
@@ -208,9 +206,9 @@ fn a_note_shows_what_the_shape_of_a_node_cannot() {
         ("kraft-election&chapter=3&beat=3", [""; 3]),
     ] {
         let tab = BrowserTab::open(&format!("?lesson={query}"));
-        let badges = tab.page().context().with_lesson_notes(tab.page().source().badges(Side::Main));
+        let nodes = &tab.page().scene.as_ref().unwrap().nodes;
         assert_eq!(
-            Vec::from_iter(badges.into_iter().map(|badges| badges.note.unwrap_or_default())),
+            Vec::from_iter(nodes.iter().map(|node| node.badges.note.clone().unwrap_or_default())),
             expected,
             "{query}"
         );

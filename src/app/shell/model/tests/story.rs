@@ -5,7 +5,6 @@ use crate::app::common::model::route::Screen;
 use crate::app::places::welcome::model::demo::Demo;
 use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::model::places::Place;
-use crate::app::shell::model::source::interface::Side;
 use crate::app::stage::callout::view::content::Callout;
 use crate::app::stage::chapter::model::content::{ButtonStyle, Card, Verdict};
 use crate::app::stage::cluster::model::actions::Selected;
@@ -285,7 +284,7 @@ pub fn assert_shows_nothing_early(tab: &BrowserTab) {
         .chain(arrows)
         .chain(receipts(tab))
         .chain(page.callout.iter().map(Callout::quotation))
-        .chain(page.source().badges(Side::Main).into_iter().map(|badges| badges.tally_text))
+        .chain(page.scene.iter().flat_map(|scene| &scene.nodes).map(|node| node.badges.tally_text.clone()))
         .collect::<String>()
         .to_lowercase();
     for (_, words) in FIRST_USES

@@ -3,7 +3,6 @@
 use super::tab::{BrowserTab, Random, run_link};
 use crate::app::panels::protocol_view::model::contents::Widths;
 use crate::app::shell::model::places::Place;
-use crate::app::shell::model::source::interface::Side;
 use crate::app::stage::node_table::view::columns::{LogSpace, SlotState};
 use crate::app::stage::playback::model::player::PlaybackMsg;
 use crate::app::stage::run::model::effect::Effect;
@@ -30,9 +29,8 @@ fn screen(session: &Session, node: ReplicaId) -> Vec<String> {
     let card = contents.inspection.as_ref().map(|inspection| {
         (&inspection.title, &inspection.text, inspection.event.as_ref().map(|view| (&view.rows, &view.reaction)))
     });
-    let parts: [&dyn std::fmt::Debug; 7] = [
+    let parts: [&dyn std::fmt::Debug; 6] = [
         &page.scene,
-        &page.source().badges(Side::Main),
         &page.source().narration(),
         &page.source().timeline().map(|timeline| timeline.leaders),
         &events,

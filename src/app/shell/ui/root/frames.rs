@@ -8,7 +8,6 @@ use crate::app::common::ui::browser;
 use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::model::narrated::message_details;
 use crate::app::shell::model::slide::Slide;
-use crate::app::shell::model::source::interface::Side;
 use crate::app::shell::ui::message::RootMsg;
 use crate::app::shell::ui::settings;
 use crate::app::shell::ui::slide::SlideView;
@@ -106,10 +105,6 @@ impl Root {
         self.refreshed_position = self.app.page().session().map_or(0, |session| session.begun());
         let playhead_us = self.app.page().playhead_us().unwrap_or(0);
         self.main_viewport.details = message_details(self.app.page(), self.pointed_message);
-        self.main_viewport.badges = self.app.page().context().with_lesson_notes(source.badges(Side::Main)).into();
-        self.compared_viewport.badges = source.badges(Side::Compared).into();
-        let work_periods = self.main_viewport.badges.iter().map(|badges| badges.work_span_us).collect();
-        self.main_viewport.motion.set_work_periods(work_periods);
         self.main_viewport.clients = source.clients().into();
         self.main_viewport.client_count = source.client_count();
         self.main_viewport.request_receipt = source.request_receipt();

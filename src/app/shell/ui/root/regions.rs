@@ -94,7 +94,6 @@ impl Root {
                     request_receipt={self.main_viewport.request_receipt.clone()}
                     groups={source.bands()}
                     is_by_hand={source.controls().is_by_hand}
-                    badges={self.main_viewport.badges.clone()}
                     pointed_message={self.pointed_message}
                     {referenced}
                     is_asking={self.asks_for_node() || run.toolbar.tool().is_some()}

@@ -3,7 +3,7 @@
 use super::content::Callout;
 use super::placement::{Bubble, LINES_MAX, place_bubble, place_whole_bubble};
 use crate::app::stage::cluster::view::arrows::{Arrow, Arrows, MessageDetails};
-use crate::app::stage::cluster::view::badges::badges;
+use crate::app::stage::cluster::view::badges::Badges;
 use crate::app::stage::cluster::view::layout::SceneLayout;
 use crate::app::stage::cluster::view::lines::wrap;
 use crate::app::stage::cluster::view::partitions::Group;
@@ -40,8 +40,8 @@ fn a_callout_covers_no_node_arrow_label_or_ballot_and_is_a_bubble_except_on_a_ph
     let (mut faults, mut shortened) = (Vec::new(), 0);
     for (nodes, voter, candidate) in sample([3, 5, 9].into_iter().flat_map(pairs)) {
         let session = vote(nodes, ReplicaId(candidate), ReplicaId(voter));
-        let (scene, badges, usual) =
-            (scene(&session), badges(&session, false), Callout::for_last_event(&session).unwrap());
+        let scene = scene(&session).with_badges(|id| Badges::of(&session, id, false));
+        let usual = Callout::for_last_event(&session).unwrap();
         let long = TEXTS.map(|[result, reason]| Callout {
             result: result.to_owned(),
             reason: reason.to_owned().into(),
@@ -51,8 +51,7 @@ fn a_callout_covers_no_node_arrow_label_or_ballot_and_is_a_bubble_except_on_a_ph
             AREAS.into_iter().flat_map(|area| long.iter().chain([&usual]).map(move |callout| (area, callout)))
         {
             let stage_area = StageArea { width, height, rem, has_client: true };
-            let mut scene_layout = SceneLayout::new(&scene, &stage_area, &[]);
-            scene_layout.nodes = scene_layout.lay_out_nodes(&scene, &badges);
+            let scene_layout = SceneLayout::new(&scene, &stage_area, &[]);
             let layout = Arrows::new(
                 &scene,
                 &scene_layout,

@@ -81,8 +81,6 @@ struct ArrowAnimation {
 struct AnimationState {
     nodes: Vec<NodeRefs>,
     timers: Vec<TimerAnimation>,
-    /// The start and the end of each node's work, by id.
-    work_periods_us: Vec<Option<(u64, u64)>>,
     arrow_animations: BTreeMap<ArrowKey, ArrowAnimation>,
     /// The scene and the layout for which `arrows` was computed.
     prepared_for: Option<(Scene, Rc<SceneLayout>)>,
@@ -222,11 +220,6 @@ impl Motion {
         self.state.borrow().key.clone()
     }
 
-    /// Sets the start and the end of each node's work.
-    pub fn set_work_periods(&self, work_periods_us: Vec<Option<(u64, u64)>>) {
-        self.state.borrow_mut().work_periods_us = work_periods_us;
-    }
-
     /// Lays out the arrows of a scene, before it is drawn. The arrival of `delivered_messages` is animated.
     pub fn prepare(
         &self,
@@ -330,7 +323,7 @@ impl Motion {
         let is_coarse = has_reduced_motion && state.is_playing;
         let skips_small_changes = state.is_playing && scene.nodes.len() > DETAILED_NODES_MAX;
         for (node, refs) in scene.nodes.iter().zip(&state.nodes) {
-            if let Some(&Some((start_us, end_us))) = state.work_periods_us.get(node.id.index()) {
+            if let Some((start_us, end_us)) = node.badges.work_span_us {
                 set_attribute(
                     &refs.work_bar,
                     "stroke-dasharray",

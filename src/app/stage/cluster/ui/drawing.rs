@@ -17,7 +17,6 @@ use crate::app::common::ui::browser;
 use crate::app::stage::cluster::model::actions::{ClusterAction, Selected};
 use crate::app::stage::cluster::ui::svg::{ClusterInput, text_line};
 use crate::app::stage::cluster::view::arrows::{Arrow, Arrows, DETAILED_NODES_MAX};
-use crate::app::stage::cluster::view::badges::Badges;
 use crate::app::stage::cluster::view::bands::Band;
 use crate::app::stage::cluster::view::clients::NamedClient;
 use crate::app::stage::cluster::view::key::Symbol;
@@ -65,9 +64,6 @@ pub struct ClusterViewProps {
     /// How many messages the user has filtered out of the scene.
     #[prop_or_default]
     pub filtered_count: usize,
-    /// The badges of each node, such as its vote, by id.
-    #[prop_or_default]
-    pub badges: Rc<[Badges]>,
     /// If there are any, they replace the scene's client.
     #[prop_or_default]
     pub clients: Rc<[NamedClient]>,
@@ -95,8 +91,7 @@ pub fn ClusterView(props: &ClusterViewProps) -> Html {
     let is_subject_selected = |subject: Selected| *selected == Some(subject);
 
     let draw_node = |(node_index, node): (usize, &Rc<crate::app::stage::cluster::view::scene::Node>)| {
-        let badges = props.badges.get(node.id.index()).cloned().unwrap_or_default();
-        let voted_for_label = badges.voted_for.map(|id| scene.label_of(id));
+        let voted_for_label = node.badges.voted_for.map(|id| scene.label_of(id));
         html! {
             <Node
                 key={node.id.0}
@@ -105,7 +100,6 @@ pub fn ClusterView(props: &ClusterViewProps) -> Html {
                 layout={layout.nodes[node_index].clone()}
                 refs={motion.node_refs(node_index)}
                 partition_letter={layout.side_letter(node_index)}
-                {badges}
                 vote={voted_for_label}
                 is_disabled={props.disabled_nodes.contains(node.id)}
                 is_referenced={props.referenced.contains(node.id)}
@@ -117,8 +111,7 @@ pub fn ClusterView(props: &ClusterViewProps) -> Html {
     let annotated_nodes =
         scene.nodes.iter().zip(&layout.nodes).enumerate().filter(|(_, (_, layout))| !layout.notes.is_empty());
     let all_notes = annotated_nodes.map(|(node_index, (node, node_layout))| {
-        let work_span_us = props.badges.get(node.id.index()).and_then(|badges| badges.work_span_us);
-        notes(node, node_layout, work_span_us.map(|_| motion.node_refs(node_index).work_bar))
+        notes(node, node_layout, node.badges.work_span_us.map(|_| motion.node_refs(node_index).work_bar))
     });
     // Packs an arrow's identity into one number, as its key for Yew.
     let arrow_key = |arrow: &Arrow| {
@@ -153,12 +146,10 @@ pub fn ClusterView(props: &ClusterViewProps) -> Html {
     let separate_arrows = arrows.arrows.iter().filter(has_own_elements);
     let (selected_labelled, other_labelled): (Vec<_>, Vec<_>) =
         arrows.arrows.iter().filter(|arrow| arrow.label.is_some()).partition(|arrow| is_selected(arrow));
-    let waiting_fetches = scene
-        .nodes
-        .iter()
-        .filter_map(|node| waiting_fetch(scene, layout, node, props.badges.get(node.id.index())?.fetch_waits_at?));
+    let waiting_fetches =
+        scene.nodes.iter().filter_map(|node| waiting_fetch(scene, layout, node, node.badges.fetch_waits_at?));
     let mut key = motion.key();
-    if props.badges.iter().any(|badges| badges.fetch_waits_at.is_some()) {
+    if scene.nodes.iter().any(|node| node.badges.fetch_waits_at.is_some()) {
         key.add(Symbol::WaitingFetch);
     }
     let partition_input = |(nodes, with_client)| ClusterInput::Act(ClusterAction::Partition { nodes, with_client });

@@ -8,7 +8,6 @@ use super::animation::NodeRefs;
 use crate::app::stage::cluster::model::actions::Selected;
 use crate::app::stage::cluster::ui::svg::{ClusterInput, px, role_class, rounded_rect, text_line};
 use crate::app::stage::cluster::ui::term_colours::term_class;
-use crate::app::stage::cluster::view::badges::Badges;
 use crate::app::stage::cluster::view::captions::Caption;
 use crate::app::stage::cluster::view::layout::NodePosition;
 use crate::app::stage::cluster::view::node_layout::{NodeLayout, Tag};
@@ -22,7 +21,6 @@ use yew::prelude::*;
 #[derive(Clone, PartialEq, Properties)]
 pub struct NodeProps {
     pub node: Rc<scene::Node>,
-    pub badges: Badges,
     /// The label of the node for which it has voted.
     pub vote: Option<String>,
     pub position: NodePosition,
@@ -39,7 +37,8 @@ pub struct NodeProps {
 
 #[component]
 pub fn Node(props: &NodeProps) -> Html {
-    let NodeProps { node, badges, vote, position, layout, refs, on_press, .. } = props;
+    let NodeProps { node, vote, position, layout, refs, on_press, .. } = props;
+    let badges = &node.badges;
     let (radius, rem, measures) = (position.radius, layout.sizes.rem, &position.measures);
     let (role_word, has_timer, timer_radius) = (node.state_word, node.timer.is_some(), measures.timer_radius);
     let has_words = layout.sizes.has_words();

@@ -8,7 +8,7 @@ use crate::app::common::ui::browser;
 use crate::app::stage::cluster::model::actions::Selected;
 use crate::app::stage::cluster::view::carried_entries::CarriedEntriesByMessage;
 use crate::app::stage::cluster::view::clients::NamedClient;
-use crate::app::stage::cluster::view::picture::Picture;
+use crate::app::stage::cluster::view::scene::Scene;
 use crate::raft::{ReplicaId, ReplicaSet};
 use gloo_events::EventListener;
 use gloo_render::{AnimationFrame, request_animation_frame};
@@ -18,7 +18,7 @@ use yew::prelude::*;
 
 #[derive(PartialEq, Properties)]
 pub struct StandaloneClusterProps {
-    pub picture: Picture,
+    pub scene: Scene,
     /// The log entries to draw on the arrows.
     #[prop_or_default]
     pub entries_by_message: CarriedEntriesByMessage,
@@ -65,11 +65,10 @@ pub struct StandaloneCluster {
 
 impl StandaloneCluster {
     fn lay_out(&mut self, props: &StandaloneClusterProps) {
-        self.viewport.badges = props.picture.badges.as_slice().into();
         self.viewport.details.entries.clone_from(&props.entries_by_message);
         self.viewport.details.is_playing = props.on_frame.is_some();
         self.viewport.clients = props.clients.clone();
-        self.viewport.lay_out(&props.picture.scene, self.at_us, &[]);
+        self.viewport.lay_out(&props.scene, self.at_us, &[]);
     }
 
     fn request_frame(ctx: &Context<Self>) -> AnimationFrame {
@@ -80,8 +79,7 @@ impl StandaloneCluster {
     /// Draws one frame, and requests another if anything is still moving.
     fn animate(&mut self, ctx: &Context<Self>) {
         let (Some(layout), props) = (&self.viewport.layout, ctx.props()) else { return };
-        let is_moving =
-            self.viewport.motion.draw(&props.picture.scene, layout, self.at_us, browser::now_ms(), props.is_still);
+        let is_moving = self.viewport.motion.draw(&props.scene, layout, self.at_us, browser::now_ms(), props.is_still);
         self.requested_frame = (is_moving || props.on_frame.is_some()).then(|| Self::request_frame(ctx));
     }
 
@@ -135,7 +133,7 @@ impl Component for StandaloneCluster {
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
-        let StandaloneClusterProps { picture, selected_nodes, referenced_nodes, clients, is_asking, on_select, .. } =
+        let StandaloneClusterProps { scene, selected_nodes, referenced_nodes, clients, is_asking, on_select, .. } =
             ctx.props();
         let motion = self.viewport.motion.clone();
         let on_select_node = on_select.clone().unwrap_or_default();
@@ -148,14 +146,13 @@ impl Component for StandaloneCluster {
             <div inert={on_select.is_none()}>
                 if let Some(layout) = &self.viewport.layout {
                     <ClusterView
-                        scene={Rc::new(picture.scene.clone())}
+                        scene={Rc::new(scene.clone())}
                         layout={layout.clone()}
                         arrows={motion.arrows()}
                         {motion}
                         selected={None}
                         disabled_nodes={ctx.props().disabled_nodes}
                         pointed={*selected_nodes}
-                        badges={self.viewport.badges.clone()}
                         size={(layout.area().width, layout.area().height)}
                         referenced={*referenced_nodes}
                         clients={clients.clone()}

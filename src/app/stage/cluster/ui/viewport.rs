@@ -4,7 +4,6 @@
 use super::animation::Motion;
 use crate::app::common::ui::browser;
 use crate::app::stage::cluster::view::arrows::MessageDetails;
-use crate::app::stage::cluster::view::badges::Badges;
 use crate::app::stage::cluster::view::clients::{NamedClient, Receipt};
 use crate::app::stage::cluster::view::layout::SceneLayout;
 use crate::app::stage::cluster::view::placement::StageArea;
@@ -18,8 +17,6 @@ pub struct Viewport {
     pub motion: Motion,
     /// The layout, once the size of the cluster view is known.
     pub layout: Option<Rc<SceneLayout>>,
-    /// The badges of each node, by id.
-    pub badges: Rc<[Badges]>,
     pub clients: Rc<[NamedClient]>,
     /// How many unnamed clients are drawn inside the ring. The scene's client is drawn even if this is 0.
     pub client_count: u8,
@@ -29,7 +26,7 @@ pub struct Viewport {
 }
 
 impl Viewport {
-    /// Updates the layout for a scene with the current badges and clients, and prepares its animation. That includes
+    /// Updates the layout for a scene with the current clients, and prepares its animation. That includes
     /// the arrival of `delivered_messages`.
     pub fn lay_out(&mut self, scene: &Scene, at_us: u64, delivered_messages: &[MessageId]) {
         let has_two_clients = self.clients.len() == 2;
@@ -41,7 +38,7 @@ impl Viewport {
             self.layout = Some(Rc::new(SceneLayout::new(scene, area, &self.clients)));
         }
         let Some(layout) = &mut self.layout else { return };
-        let nodes = layout.lay_out_nodes(scene, &self.badges);
+        let nodes = layout.lay_out_nodes(scene);
         let receipt = self.clients.first().and_then(|client| client.receipts.last());
         let receipt_width = receipt.map(Receipt::width).or(self.request_receipt.as_ref().map(RequestReceipt::width));
         let receipt_half_width = receipt_width.map(|width| width * layout.client_font_size() / 2.0);

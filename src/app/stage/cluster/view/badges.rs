@@ -3,10 +3,9 @@
 
 use super::ballot::Ballot;
 use super::captions::{Caption, LastHeard, membership_caption};
-use super::placement::DETAILED_NODES_MAX;
 use crate::app::common::view::disk_work::work_badge;
 use crate::label;
-use crate::raft::{AnyReplica, LocalClock, Replica, ReplicaId, ReplicaSet, RoleKind};
+use crate::raft::{LocalClock, Replica, ReplicaId, ReplicaSet, RoleKind};
 use crate::report::wording::{self, language};
 use crate::session::Session;
 use crate::sim::Sim;
@@ -46,6 +45,22 @@ pub struct Badges {
 }
 
 impl Badges {
+    /// The badges of a node in a run. With `keeps_tally`, a leader keeps showing the votes that elected it.
+    pub fn of(session: &Session, id: ReplicaId, keeps_tally: bool) -> Self {
+        let sim = session.sim();
+        let rate_ppm = Some(sim.clock(id).rate_ppm).filter(|&rate_ppm| rate_ppm != LocalClock::default().rate_ppm);
+        let node_work = sim.node_work(id, session.playhead_us());
+        Self {
+            voted_for: vote_in_open_election(sim, id),
+            work_text: work_badge(&node_work),
+            work_span_us: node_work.busy.or(node_work.background_sync).map(|work| (work.start_us, work.end_us)),
+            clock_rate_text: rate_ppm.map(|rate_ppm| label!("node-clock", rate = language().percent(rate_ppm))),
+            caption: membership_caption(sim, wording::words(session), id),
+            name: session.names().get(id.index()).cloned(),
+            ..Self::of_ballot(session, Ballot::of(session, id, keeps_tally))
+        }
+    }
+
     /// Badges with nothing but a ballot and its description.
     pub fn of_ballot(session: &Session, ballot: Option<Ballot>) -> Self {
         let describe_voters = |message_id: &str, voters: Option<ReplicaSet>| {
@@ -70,36 +85,9 @@ pub fn vote_in_open_election(sim: &Sim, id: ReplicaId) -> Option<ReplicaId> {
     own_status.voted.filter(|&other| other != id && own_status.leader.is_none() && !sim.ids().any(knows_leader))
 }
 
-/// The badges of each node, by id. With `keeps_tally`, a leader keeps showing the votes that elected it.
-pub fn badges(session: &Session, keeps_tally: bool) -> Vec<Badges> {
-    let sim = session.sim();
-    let badges = |id: ReplicaId| {
-        let rate_ppm = Some(sim.clock(id).rate_ppm).filter(|&rate_ppm| rate_ppm != LocalClock::default().rate_ppm);
-        let node_work = sim.node_work(id, session.playhead_us());
-        Badges {
-            voted_for: vote_in_open_election(sim, id),
-            work_text: work_badge(&node_work),
-            work_span_us: node_work.busy.or(node_work.background_sync).map(|work| (work.start_us, work.end_us)),
-            clock_rate_text: rate_ppm.map(|rate_ppm| label!("node-clock", rate = language().percent(rate_ppm))),
-            caption: membership_caption(sim, wording::words(session), id),
-            name: session.names().get(id.index()).cloned(),
-            ..Badges::of_ballot(session, Ballot::of(session, id, keeps_tally))
-        }
-    };
-    sim.ids().map(badges).collect()
-}
-
-pub fn show_waiting_fetches(badges: &mut [Badges], sim: &Sim) {
-    // In a large cluster, the nodes stand too close together to draw a waiting Fetch for each follower.
-    if usize::from(sim.replicas()) > DETAILED_NODES_MAX {
-        return;
-    }
-    for leader in sim.ids() {
-        let replica = sim.replica(leader).filter(|replica| replica.status().role == RoleKind::Leader);
-        let fetchers = replica.map(AnyReplica::waiting_fetchers).unwrap_or_default();
-        let follows = |&id: &ReplicaId| sim.replica(id).is_some_and(|replica| replica.status().leader == Some(leader));
-        for follower in fetchers.iter().filter(follows).filter(|&id| !sim.is_blocked(leader, id)) {
-            badges[follower.index()].fetch_waits_at = Some(leader);
-        }
-    }
+/// The KRaft leader at which a follower's Fetch is waiting.
+pub fn fetch_waits_at(sim: &Sim, follower: ReplicaId) -> Option<ReplicaId> {
+    let leader = sim.replica(follower)?.status().leader?;
+    let replica = sim.replica(leader).filter(|replica| replica.status().role == RoleKind::Leader)?;
+    (replica.waiting_fetchers().contains(follower) && !sim.is_blocked(leader, follower)).then_some(leader)
 }

@@ -1,9 +1,9 @@
 //! The short text beside a node in the cluster view: its membership, or in the [view of one
 //! node](crate::app::stage::viewpoint), when it was last heard. Captions are translated only when they are drawn.
 
-use super::scene::{Node, is_learner, is_voter};
 use crate::label;
-use crate::raft::{ReplicaId, RoleKind};
+use crate::raft::{Replica, ReplicaId, RoleKind};
+use crate::report::wording::language;
 use crate::sim::Sim;
 use crate::text::Terminology;
 
@@ -30,17 +30,6 @@ impl Caption {
             Self::Learner => label!("table-learner"),
             Self::Spare => label!("raft-spare"),
             Self::You => label!("viewpoint-you"),
-        }
-    }
-
-    /// Whether the word inside a node already says the same.
-    pub const fn is_implied_by(self, node: &Node) -> bool {
-        match self {
-            Self::Observer | Self::Learner => {
-                node.is_observer && matches!(node.role, Some(RoleKind::Follower | RoleKind::Unattached))
-            }
-            Self::Spare => node.is_observer,
-            _ => false,
         }
     }
 }
@@ -85,4 +74,23 @@ impl LastHeard {
             Self::AsCandidate => label!("viewpoint-was-candidate"),
         }
     }
+}
+
+/// Whether a node is drawn as a voter. Usually the cluster's configuration decides. In Raft, two leaders can have
+/// different configurations during a partition, so a node also counts if both it and the running leader that it follows
+/// list it as a voter. That does not apply to KRaft (`pulls`).
+pub(super) fn is_voter(sim: &Sim, id: ReplicaId) -> bool {
+    let lists_as_voter = |other| sim.votes(other).is_some_and(|votes| votes.voters.contains(id));
+    let leader = sim
+        .status(id)
+        .filter(|_| !language().terminology_of(sim.settings().protocol.family()).pulls)
+        .and_then(|status| status.leader);
+    let is_leading = |other| sim.replica(other).is_some_and(|replica| replica.status().role == RoleKind::Leader);
+    sim.is_voter(id) || lists_as_voter(id) && leader.is_some_and(|leader| is_leading(leader) && lists_as_voter(leader))
+}
+
+/// The leader's configuration says who is a learner. Without a leader, the node's own does.
+pub(super) fn is_learner(sim: &Sim, id: ReplicaId) -> bool {
+    let leader_or_self = sim.leader().map_or(id, |(leader, _)| leader);
+    sim.replica(leader_or_self).is_some_and(|replica| replica.learners().contains(id))
 }

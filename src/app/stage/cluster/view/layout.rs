@@ -2,7 +2,6 @@
 //! [scene](crate::app::stage::cluster::view::scene::Scene) are drawn, and answers geometric questions about them.
 //! Layout is slow, so the page reuses a [`SceneLayout`] until the nodes, the partition or the size change.
 
-use super::badges::Badges;
 use super::client_placement::ClientPlacement;
 use super::clients::NamedClient;
 use super::lines::{line_width, wrap};
@@ -152,11 +151,11 @@ impl SceneLayout {
             client_placement,
             inputs,
         };
-        Self { nodes: layout.lay_out_nodes(scene, &[]), ..layout }
+        Self { nodes: layout.lay_out_nodes(scene), ..layout }
     }
 
-    /// The layout of each node of the scene, for its badges.
-    pub(crate) fn lay_out_nodes(&self, scene: &Scene, badges: &[Badges]) -> Vec<NodeLayout> {
+    /// The layout of each node of the scene.
+    pub(crate) fn lay_out_nodes(&self, scene: &Scene) -> Vec<NodeLayout> {
         let narrowest_place = self.note_places.iter().map(|place| place.width).fold(f64::INFINITY, f64::min);
         let has_short_notes =
             has_short_notes(self.positions.len(), &StageArea { height: self.picture_size.1, ..*self.area() });
@@ -167,20 +166,8 @@ impl SceneLayout {
             narrowest_place,
             has_short_notes,
         };
-        let no_badges = Badges::default();
         let nodes = scene.nodes.iter().zip(&self.positions).zip(&self.note_places);
-        nodes
-            .map(|((node, position), &place)| {
-                NodeLayout::new(
-                    scene,
-                    node,
-                    badges.get(node.id.index()).unwrap_or(&no_badges),
-                    position.centre,
-                    place,
-                    sizes,
-                )
-            })
-            .collect()
+        nodes.map(|((node, position), &place)| NodeLayout::new(scene, node, position.centre, place, sizes)).collect()
     }
 
     /// The letter of the side that a node of the scene is on, if the partition needs letters.

@@ -1,8 +1,8 @@
 //! Notes for what a lesson says about a node, but its shape cannot show: a timeout, a restart, a slow disk,
 //! that it is a broker, or a fact that the sentence asks for.
 
-use super::badges::Badges;
 use super::fact_texts::fact_text;
+use super::scene::{Node, Scene};
 use crate::app::common::view::disk_work::work_name;
 use crate::label;
 use crate::lesson::beat::{Fact, NodeNote};
@@ -55,13 +55,13 @@ fn is_broker(session: &Session, id: ReplicaId) -> bool {
     !session.base().protocol.changes_voters() && !session.sim().is_voter(id)
 }
 
-pub fn add_lesson_notes(badges: &mut [Badges], session: &Session, notes: &[NodeNote]) {
+pub fn add_lesson_notes(scene: &mut Scene, session: &Session, notes: &[NodeNote]) {
     let sim = session.sim();
     // The story's single server has no elections, and its restarts stand for new machines.
     if sim.replicas() == 1 {
         return;
     }
-    for (id, badges) in sim.ids().zip(badges).filter(|&(id, _)| sim.replica(id).is_some()) {
+    for &mut Node { id, ref mut badges, .. } in scene.nodes_mut().filter(|node| sim.replica(node.id).is_some()) {
         let mut lines = if has_just_timed_out(session, id) {
             vec![label!("node-timed-out")]
         } else {

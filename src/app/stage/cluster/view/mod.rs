@@ -20,7 +20,6 @@ pub mod node_layout;
 pub mod note_place;
 pub mod notes;
 pub mod partitions;
-pub mod picture;
 pub mod placement;
 mod reads;
 pub mod receipts;

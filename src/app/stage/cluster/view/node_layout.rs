@@ -1,7 +1,6 @@
 //! The places of everything that belongs to one node: its role, its term, its [notes](super::notes) and its callout.
 //! The drawing and whatever must keep clear of a node both read them from a [`NodeLayout`].
 
-use super::badges::Badges;
 use super::lines::line_width;
 use super::note_place::NotePlace;
 use super::notes::{Note, NoteWriter, Row, row_size};
@@ -112,14 +111,13 @@ pub struct NodeLayout {
 }
 
 impl NodeLayout {
-    pub fn new(scene: &Scene, node: &Node, badges: &Badges, centre: Point, place: NotePlace, sizes: NodeSizes) -> Self {
+    pub fn new(scene: &Scene, node: &Node, centre: Point, place: NotePlace, sizes: NodeSizes) -> Self {
         let (font_size, is_small) = (sizes.note_font_size(), !sizes.has_words());
         let role_width = Some(line_width(node.state_word) * TEXT_REM * sizes.rem)
             .filter(|&width| !is_small && width <= 2.3 * sizes.radius);
         let writer = NoteWriter {
             scene,
             node,
-            badges,
             width: place.width / font_size,
             is_small,
             is_short: sizes.has_short_notes,
@@ -135,7 +133,7 @@ impl NodeLayout {
             arrange(place, [other_rows, election_rows].concat())
         };
         let term = (node.term != NO_TERM).then(|| Tag::term(node, sizes));
-        let value = badges.value.clone().map(|value| Tag::value(value, sizes, scene.nodes.len()));
+        let value = node.badges.value.clone().map(|value| Tag::value(value, sizes, scene.nodes.len()));
         Self { centre, sizes, role_width, term, value, notes }
     }
 

@@ -1,7 +1,6 @@
-//! Turns a node's [`Badges`] into *notes*: the short texts and the ballot that stand beside it. They are broken into
+//! Turns a node's [badges](super::badges) into *notes*: the short texts and the ballot that stand beside it. They are broken into
 //! rows for the width of the node's [reserved place](super::node_layout).
 
-use super::badges::Badges;
 use super::ballot::{Ballot, Response};
 use super::captions::{Caption, LastHeard};
 use super::lines::{line_width, wrap};
@@ -70,7 +69,6 @@ pub fn row_size(row: &[Note]) -> Point {
 pub struct NoteWriter<'a> {
     pub scene: &'a Scene,
     pub node: &'a Node,
-    pub badges: &'a Badges,
     pub width: f64,
     /// Whether the nodes are too small for words, and so too close together for long notes.
     pub is_small: bool,
@@ -120,7 +118,7 @@ impl NoteWriter<'_> {
 
     /// The node's part in an election: its ballot, or the vote that it has cast.
     pub fn election_rows(&self) -> Vec<Row> {
-        match (self.badges.ballot, self.node.votes, self.badges.voted_for) {
+        match (self.node.badges.ballot, self.node.votes, self.node.badges.voted_for) {
             (Some(ballot), ..) => {
                 let Some(voter_sets) = ballot.voters.both() else {
                     return self.voter_rows(ballot, ballot.voters.all());
@@ -140,12 +138,12 @@ impl NoteWriter<'_> {
     }
 
     pub fn other_rows(&self) -> Vec<Row> {
-        let Self { node, badges, is_small, has_role_inside, .. } = *self;
+        let Self { node, is_small, has_role_inside, .. } = *self;
+        let badges = &self.node.badges;
         let name = badges.name.as_ref().filter(|name| !name.is_empty() && **name != node.label);
         // In a small ring, "you" beside the top node would run into its neighbour's note.
         let is_crowded_out = is_small && node.id.index() == 0 && badges.caption == Some(Caption::You);
-        let caption =
-            badges.caption.filter(|caption| !(is_crowded_out || has_role_inside && caption.is_implied_by(node)));
+        let caption = badges.caption.filter(|caption| !(is_crowded_out || has_role_inside && node.implies(*caption)));
         let (caption_kind, short_caption) = match caption {
             Some(Caption::NewVoter) => (NoteKind::NewVoter, Some("ballot-new")),
             Some(Caption::OldVoter) => (NoteKind::OldVoter, Some("ballot-old")),

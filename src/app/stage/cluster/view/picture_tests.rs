@@ -2,7 +2,7 @@
 
 use super::arrows::labels::Attention;
 use super::arrows::{Arrows, MessageDetails};
-use super::badges::badges;
+use super::badges::Badges;
 use super::carried_entries::entries_by_message;
 use super::key::{Key, Symbol};
 use super::layout::SceneLayout;
@@ -41,9 +41,8 @@ fn contested(family: Family, nodes: u8, rivals: [u8; 2]) -> Session {
 }
 
 fn draw(session: &Session, area: &StageArea, attention: Attention) -> (Scene, SceneLayout, Arrows) {
-    let scene = scene(session);
-    let mut layout = SceneLayout::new(&scene, area, &[]);
-    layout.nodes = layout.lay_out_nodes(&scene, &badges(session, true));
+    let scene = scene(session).with_badges(|id| Badges::of(session, id, true));
+    let layout = SceneLayout::new(&scene, area, &[]);
     let details = MessageDetails { entries: entries_by_message(session), attention, is_playing: false };
     let arrows = Arrows::new(&scene, &layout, &details, session.playhead_us(), &Arrows::default());
     (scene, layout, arrows)

@@ -3,6 +3,8 @@
 //! A [`Scene`] is built after each event. Messages and timers carry their start and end times, so the page can animate
 //! them between events.
 
+use super::badges::Badges;
+use super::captions::{Caption, is_learner, is_voter};
 use super::messages::{Flight, MessageStyle, flights};
 use super::partitions::Group;
 use crate::app::common::view::message_filter::TrafficKinds;
@@ -64,6 +66,20 @@ pub struct Node {
     pub timer: Option<TimerRing>,
     /// While it is requesting votes or pre-votes: the number that it has, and the number that it needs.
     pub votes: Option<(u32, u32)>,
+    pub badges: Badges,
+}
+
+impl Node {
+    /// Whether the word inside the node already says what a caption would.
+    pub const fn implies(&self, caption: Caption) -> bool {
+        match caption {
+            Caption::Observer | Caption::Learner => {
+                self.is_observer && matches!(self.role, Some(RoleKind::Follower | RoleKind::Unattached))
+            }
+            Caption::Spare => self.is_observer,
+            _ => false,
+        }
+    }
 }
 
 impl Scene {
@@ -78,6 +94,22 @@ impl Scene {
             client: None,
             changed_rules_notice: String::new(),
         }
+    }
+
+    /// The scene with new badges on every node.
+    #[must_use]
+    pub fn with_badges(mut self, badges_of: impl Fn(ReplicaId) -> Badges) -> Self {
+        self.nodes_mut().for_each(|node| node.badges = badges_of(node.id));
+        self
+    }
+
+    pub(crate) fn nodes_mut(&mut self) -> impl Iterator<Item = &mut Node> {
+        self.nodes.iter_mut().map(Rc::make_mut)
+    }
+
+    pub(crate) fn badges_mut(&mut self, id: ReplicaId) -> Option<&mut Badges> {
+        let node = self.nodes.iter_mut().find(|node| node.id == id)?;
+        Some(&mut Rc::make_mut(node).badges)
     }
 
     /// The text in the node with this id.
@@ -117,9 +149,7 @@ impl Scene {
     /// The scene without timers and messages, as shown before the run starts.
     #[must_use]
     pub fn at_rest(mut self) -> Self {
-        for node in &mut self.nodes {
-            Rc::make_mut(node).timer = None;
-        }
+        self.nodes_mut().for_each(|node| node.timer = None);
         self.flights.clear();
         self
     }
@@ -207,6 +237,7 @@ pub(crate) fn node_label(session: &Session, id: ReplicaId) -> String {
 /// A node that shows nothing of its state. `name` is its accessible name.
 pub(crate) fn blank_node(session: &Session, id: ReplicaId, name: String) -> Node {
     Node {
+        badges: Badges::default(),
         id,
         label: node_label(session, id),
         name,
@@ -221,25 +252,6 @@ pub(crate) fn blank_node(session: &Session, id: ReplicaId, name: String) -> Node
         timer: None,
         votes: None,
     }
-}
-
-/// Whether a node is drawn as a voter. Usually the cluster's configuration decides. In Raft, two leaders can have
-/// different configurations during a partition, so a node also counts if both it and the running leader that it follows
-/// list it as a voter. That does not apply to KRaft (`pulls`).
-pub(super) fn is_voter(sim: &Sim, id: ReplicaId) -> bool {
-    let lists_as_voter = |other| sim.votes(other).is_some_and(|votes| votes.voters.contains(id));
-    let leader = sim
-        .status(id)
-        .filter(|_| !language().terminology_of(sim.settings().protocol.family()).pulls)
-        .and_then(|status| status.leader);
-    let is_leading = |other| sim.replica(other).is_some_and(|replica| replica.status().role == RoleKind::Leader);
-    sim.is_voter(id) || lists_as_voter(id) && leader.is_some_and(|leader| is_leading(leader) && lists_as_voter(leader))
-}
-
-/// The leader's configuration says who is a learner. Without a leader, the node's own does.
-pub(super) fn is_learner(sim: &Sim, id: ReplicaId) -> bool {
-    let leader_or_self = sim.leader().map_or(id, |(leader, _)| leader);
-    sim.replica(leader_or_self).is_some_and(|replica| replica.learners().contains(id))
 }
 
 /// Extends [`local_node`] with what the node cannot know itself: its side of a partition, and its part in a safety
@@ -380,7 +392,7 @@ pub(crate) fn client(session: &Session, client_number: u8) -> Option<Client> {
     })
 }
 
-/// The content of the cluster view. Logs and configurations are left to the node table.
+/// The content of the cluster view, without badges. Logs and configurations are left to the node table.
 #[must_use]
 pub fn scene(session: &Session) -> Scene {
     let sim = session.sim();

@@ -128,8 +128,8 @@ fn a_ballot_has_a_row_for_each_voter_set_and_counts_in_a_large_cluster() {
     let texts = |replicas, voters: Voters| {
         let scene = scene(&Session::from_run(Run::of(Family::Classic).resized(replicas)).unwrap());
         let ballot = Ballot { voters, granted: ReplicaSet::first(2), rejected: ReplicaSet::only(ReplicaId(2)) };
-        let badges = [Badges { ballot: Some(ballot), ..Badges::default() }];
-        let node = SceneLayout::new(&scene, &ground(AREAS[0]), &[]).lay_out_nodes(&scene, &badges).remove(0);
+        let scene = scene.with_badges(|_| Badges { ballot: Some(ballot), ..Badges::default() });
+        let node = SceneLayout::new(&scene, &ground(AREAS[0]), &[]).nodes.remove(0);
         node.notes.into_iter().map(|(note, _)| note.text).collect::<Vec<_>>().join(" ")
     };
     let new_voters = ReplicaSet::first(5).without(ReplicaSet::first(2));

@@ -8,8 +8,8 @@ use super::rhythm::Pacing;
 use crate::app::common::view::table_parts::Withheld;
 use crate::app::stage::cluster::model::actions::Selected;
 use crate::app::stage::cluster::view::arrows::labels::Attention;
-use crate::app::stage::cluster::view::badges::Badges;
 use crate::app::stage::cluster::view::lesson_notes::add_lesson_notes;
+use crate::app::stage::cluster::view::scene::Scene;
 use crate::lesson::beat::Beat;
 use crate::lesson::{Course, Stage};
 use crate::raft::ReplicaId;
@@ -145,16 +145,16 @@ impl<'a> RunContext<'a> {
     }
 
     /// Adds the notes that go with a lesson's sentence, and marks the node that the student chose as the answer.
-    pub(crate) fn with_lesson_notes(&self, mut badges: Vec<Badges>) -> Vec<Badges> {
+    pub(crate) fn with_lesson_notes(&self, mut scene: Scene) -> Scene {
         if let Some(session) = self.session
             && self.lesson_player.narrated.is_some()
         {
-            add_lesson_notes(&mut badges, session, self.reached_beat().map_or(&[], |beat| &beat.notes));
+            add_lesson_notes(&mut scene, session, self.reached_beat().map_or(&[], |beat| &beat.notes));
         }
-        if let Some(answer) = self.lesson_player.course().and_then(|course| badges.get_mut(course.flag()?.index())) {
+        if let Some(answer) = self.lesson_player.course().and_then(|course| scene.badges_mut(course.flag()?)) {
             answer.is_answer = true;
         }
-        badges
+        scene
     }
 
     /// The entries to frame in the table, as nodes and offsets: those that the beat names, or else those that the

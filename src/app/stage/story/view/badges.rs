@@ -38,9 +38,9 @@ fn volatile_vote(session: &Session, id: ReplicaId) -> Option<String> {
     }
 }
 
-/// The badges of each node, by id. A server shows its latest price until terms are introduced, whose tag needs that
+/// The scene with the badges of the story. A server shows its latest price until terms are introduced, whose tag needs that
 /// place. With `keeps_tally`, a leader keeps showing the votes that elected it.
-pub fn story_badges(session: &Session, vocabulary: Vocabulary, keeps_tally: bool) -> Vec<Badges> {
+pub fn with_story_badges(scene: Scene, session: &Session, vocabulary: Vocabulary, keeps_tally: bool) -> Scene {
     let sim = session.sim();
     let shows_prices = vocabulary < Vocabulary::Terms && !bids(session).is_empty();
     let badges_of = |id| {
@@ -54,14 +54,13 @@ pub fn story_badges(session: &Session, vocabulary: Vocabulary, keeps_tally: bool
             ..Badges::of_ballot(session, ballot)
         }
     };
-    sim.ids().map(badges_of).collect()
+    scene.with_badges(badges_of)
 }
 
 /// Writes the remaining time beside each node whose election timer is drawn. It is accurate only while the run is
 /// paused.
-pub fn add_remaining_times(badges: &mut [Badges], scene: &Scene, session: &Session) {
-    for (badges, timer) in badges.iter_mut().zip(&scene.nodes).filter_map(|(badges, node)| Some((badges, node.timer?)))
-    {
+pub fn add_remaining_times(scene: &mut Scene, session: &Session) {
+    for (timer, badges) in scene.nodes_mut().filter_map(|node| Some((node.timer?, &mut node.badges))) {
         // Round to the nearest tenth of a second.
         let tenths = (timer.due_us.saturating_sub(session.playhead_us()) + 50_000) / 100_000;
         let seconds = format!("{}.{}", tenths / 10, tenths % 10);
@@ -70,10 +69,10 @@ pub fn add_remaining_times(badges: &mut [Badges], scene: &Scene, session: &Sessi
 }
 
 /// Writes the highest committed bid beside the nodes for which the beat asks for it.
-pub fn add_highest_bids(badges: &mut [Badges], beat: &Beat, session: &Session) {
+pub fn add_highest_bids(scene: &mut Scene, beat: &Beat, session: &Session) {
     for note in beat.notes.iter().filter(|note| note.fact == Fact::HighestBid) {
         let id = ReplicaId(note.node - 1);
-        if let Some((badges, value)) = badges.get_mut(id.index()).zip(committed_values(session.sim(), id).last()) {
+        if let Some((badges, value)) = scene.badges_mut(id).zip(committed_values(session.sim(), id).last()) {
             badges.note = Some(label!("node-highest-bid", price = price(value)));
         }
     }

@@ -5,7 +5,6 @@ use crate::app::stage::cluster::view::badges::Badges;
 use crate::app::stage::cluster::view::ballot::Ballot;
 use crate::app::stage::cluster::view::captions::{Caption, LastHeard};
 use crate::app::stage::cluster::view::messages::{Flight, basic_flight};
-use crate::app::stage::cluster::view::picture::Picture;
 use crate::app::stage::cluster::view::scene::{Client, Node, Scene, blank_node, local_node};
 use crate::app::stage::viewpoint::view::observations::Observations;
 use crate::executor::NEVER;
@@ -59,7 +58,7 @@ fn other_node(
     id: ReplicaId,
     last_message: Option<(MessageSummary<AnyKind>, u64)>,
     latest_claims: LatestClaims,
-) -> (Node, Badges) {
+) -> Node {
     let (terminology, name) = (wording::words(session), wording::node(session, id));
     let claim = last_message.and_then(|(message, _)| Claim::of(&message));
     let outdated_claim = claim.filter(|_| claim < latest_claims.heard_claim);
@@ -81,24 +80,21 @@ fn other_node(
         let rpc = MessageNamer::without_history(session).name_summary((id, id, 0), &message);
         name = label!("viewpoint-heard", node = name, message = rpc.line());
     }
-    (
-        Node { state_word: role_word, ..blank_node(session, id, name) },
-        Badges { last_heard: Some(last_heard), name: session.names().get(id.index()).cloned(), ..Badges::default() },
-    )
+    let badges =
+        Badges { last_heard: Some(last_heard), name: session.names().get(id.index()).cloned(), ..Badges::default() };
+    Node { state_word: role_word, badges, ..blank_node(session, id, name) }
 }
 
-fn own_node(session: &Session, id: ReplicaId) -> (Node, Badges) {
+fn own_node(session: &Session, id: ReplicaId) -> Node {
     let is_voter = session.sim().votes(id).is_none_or(|votes| votes.voters.contains(id));
     let mut node = local_node(session, id, is_voter);
     node.name = format!("{}, {}", node.name, label!("viewpoint-you"));
-    (
-        node,
-        Badges {
-            caption: Some(Caption::You),
-            name: session.names().get(id.index()).cloned(),
-            ..Badges::of_ballot(session, Ballot::in_progress(session.sim(), id))
-        },
-    )
+    node.badges = Badges {
+        caption: Some(Caption::You),
+        name: session.names().get(id.index()).cloned(),
+        ..Badges::of_ballot(session, Ballot::in_progress(session.sim(), id))
+    };
+    node
 }
 
 /// The arrows for the messages in one event, numbered from `arrow_number`. A received message is drawn up to the node.
@@ -131,7 +127,7 @@ fn arrows(session: &Session, trace: &[TraceEvent], arrow_number: u32) -> Vec<Rc<
     (arrow_number..).zip(trace).filter_map(arrow).collect()
 }
 
-impl Picture {
+impl Scene {
     /// The node's view, with the messages of its last event.
     pub fn observed(session: &Session, observations: &Observations) -> Self {
         Self::with_messages(session, observations, &observations.last_trace(session), None)
@@ -184,7 +180,7 @@ impl Picture {
                 other_node(session, id, last_message_from(id), latest_claims)
             }
         };
-        let (nodes, badges) = session.sim().ids().map(node).map(|(node, badges)| (Rc::new(node), badges)).unzip();
+        let nodes = session.sim().ids().map(node).map(Rc::new).collect();
         // Each event gets its own block of 128 arrow numbers, so that its arrows are animated as new ones.
         let flights = arrows(session, trace, u32::try_from(observations.events().len() * 128).unwrap_or(0));
         // The ids of clients are above those of nodes.
@@ -196,7 +192,6 @@ impl Picture {
             is_unsure: false,
         });
         let (short_notice, _) = wording::changed_rules_notice(session);
-        let scene = Scene { flights, client, changed_rules_notice: short_notice, ..Scene::of_nodes(nodes) };
-        Self { scene, badges }
+        Self { flights, client, changed_rules_notice: short_notice, ..Self::of_nodes(nodes) }
     }
 }

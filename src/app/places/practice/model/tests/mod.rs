@@ -146,7 +146,7 @@ fn only_the_sender_can_contest_the_latest_leader_in_the_picture() {
     for seed in crate::seeds::sample(0..seeds()).chain([499_931]) {
         let mut attempt = Attempt::new(Problem::generate(Kind::Node, seed).unwrap());
         while attempt.complete_answer().is_none() {
-            let scene = Board::of(&attempt).picture.scene;
+            let scene = Board::of(&attempt).scene;
             let sender = scene.flights[0].from;
             let leaders: Vec<_> =
                 scene.nodes.iter().filter(|node| node.state_word == "leader").map(|node| node.id).collect();

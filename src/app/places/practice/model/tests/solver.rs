@@ -77,7 +77,7 @@ pub fn solve(question: &str, field: Field, board: &Board) -> Vec<Edit> {
     } else if term > own_term {
         choose(0)
     } else if let Some((vote, _)) = screen.row("vote") {
-        let counted = board.picture.badges.iter().flat_map(|badges| numbers(&badges.tally_text));
+        let counted = board.scene.nodes.iter().flat_map(|node| numbers(&node.badges.tally_text));
         let votes: BTreeSet<u64> = counted.chain((vote == "granted").then_some(sender)).collect();
         choose(if votes.len() >= 3 { 2 } else { 1 })
     } else {

@@ -14,7 +14,7 @@ fn play_until_settled(demo: &mut Demo) -> f64 {
 }
 
 fn leader_has_value(demo: &Demo) -> bool {
-    demo.session.leader().is_some_and(|(id, _)| demo.badges()[id.index()].value.as_deref() == Some("x = 1"))
+    demo.session.leader().is_some_and(|(id, _)| demo.scene.nodes[id.index()].badges.value.as_deref() == Some("x = 1"))
 }
 
 #[test]

@@ -160,8 +160,8 @@ fn a_snapshot_is_a_block_with_its_content() {
 fn a_fetch_waits_at_the_leader_until_a_record_answers_it() {
     let mut sandbox = Sandbox::elected(Family::KRaft);
     let waiting_count = |sandbox: &Sandbox| {
-        let badges = sandbox.visit.page.source().badges(Side::Main);
-        badges.iter().filter(|badges| badges.fetch_waits_at == Some(ReplicaId(0))).count()
+        let nodes = &sandbox.visit.page.scene.as_ref().unwrap().nodes;
+        nodes.iter().filter(|node| node.badges.fetch_waits_at == Some(ReplicaId(0))).count()
     };
     assert_eq!(waiting_count(&sandbox), 4);
     sandbox.click("Write");
@@ -205,7 +205,7 @@ fn every_released_link_can_be_narrated_and_drawn() {
         let sandbox = Sandbox { visit };
         let source = sandbox.visit.page.source();
         assert!(source.narration().is_some() && source.scene(Side::Main).is_some(), "{link}");
-        assert_eq!(source.badges(Side::Main).len(), sandbox.laptop_table().rows.len());
+        assert_eq!(source.scene(Side::Main).unwrap().nodes.len(), sandbox.laptop_table().rows.len());
         assert!(!source.toolbar_content().buttons.is_empty());
         // These must not panic either.
         _ = (source.request_receipt(), sandbox.advice());

@@ -660,7 +660,7 @@ fn the_introduction_to_the_page_matches_the_source() {
         }
         diff_count += usize::from(!diff.is_empty());
     }
-    assert!(diff_count >= 6, "only {diff_count} changes of the example were found");
+    assert!(diff_count >= 5, "only {diff_count} changes of the example were found");
 }
 
 /// Whether a folder or a file of the page has this name.

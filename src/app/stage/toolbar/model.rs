@@ -13,12 +13,21 @@ use crate::sim::Sim;
 
 const SANDBOX_TOOLS: [Tool; 6] = [Tool::Timeout, Tool::Write, Tool::Read, Tool::Crash, Tool::Restart, Tool::Partition];
 
+/// The width of the toolbar below which a button moves into the menu *More*. The style sheet has the measurements.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Fold {
+    OnTablet,
+    OnPhone,
+}
+
 #[derive(Clone, Debug)]
 pub struct ToolButton {
-    /// The `data-action` attribute, by which the style sheet selects the button.
+    /// The `data-action` attribute, by which the style sheet and the tests select the button.
     pub name: &'static str,
     pub text: String,
     pub effect: Effect,
+    /// `None` if it always stays in the bar.
+    pub fold: Option<Fold>,
 }
 
 /// The actions that the toolbar offers.
@@ -31,11 +40,11 @@ pub struct ToolbarContent {
 
 fn partition_button() -> ToolButton {
     let effect = Effect::Toolbar(ToolbarMsg::Use(NodeTool::Partition));
-    ToolButton { name: "partition", text: label!("toolbar-partition"), effect }
+    ToolButton { name: "partition", text: label!("toolbar-partition"), effect, fold: None }
 }
 
 fn heal_button() -> ToolButton {
-    ToolButton { name: "partition", text: label!("page-heal"), effect: Effect::Toolbar(ToolbarMsg::Heal) }
+    ToolButton { name: "partition", text: label!("page-heal"), effect: Effect::Toolbar(ToolbarMsg::Heal), fold: None }
 }
 
 /// The button for a kind of action. While the network is partitioned, *Partition* becomes *Heal*.
@@ -60,10 +69,15 @@ pub fn button(tool: Tool, sim: &Sim) -> ToolButton {
         Tool::Resume => ("resume", "action-resume", pick_node_msg),
         Tool::Clock => ("clock", "details-clock-rate", pick_node_msg),
         Tool::Durations | Tool::SyncInterval | Tool::Backup => {
-            return ToolButton { name: "disks", text: label!("disks"), effect: Effect::ShowDisk(None) };
+            return ToolButton { name: "disks", text: label!("disks"), effect: Effect::ShowDisk(None), fold: None };
         }
     };
-    ToolButton { name, text: label!(label_id), effect: Effect::Toolbar(msg) }
+    let fold = match tool {
+        Tool::Read => Some(Fold::OnTablet),
+        Tool::Restart => Some(Fold::OnPhone),
+        _ => None,
+    };
+    ToolButton { name, text: label!(label_id), effect: Effect::Toolbar(msg), fold }
 }
 
 /// The buttons for a kind of action during a lesson's task. A task may need a second partition, so it keeps that button
@@ -82,8 +96,8 @@ pub fn buttons(context: RunContext<'_>, sim: &Sim) -> Vec<ToolButton> {
         let tools = context.challenge_attempt().map_or(&SANDBOX_TOOLS[..], |attempt| &attempt.challenge.tools);
         return tools.iter().flat_map(|&tool| task_buttons(tool, sim)).collect();
     }
-    let add_node =
-        ToolButton { name: "add-node", text: label!("toolbar-add-node"), effect: Effect::Toolbar(ToolbarMsg::AddNode) };
+    let (text, effect) = (label!("toolbar-add-node"), Effect::Toolbar(ToolbarMsg::AddNode));
+    let add_node = ToolButton { name: "add-node", text, effect, fold: Some(Fold::OnTablet) };
     // Here, *Heal* also removes the blocks on links.
     let sandbox_button =
         |tool| if tool == Tool::Partition && !heal_all(sim).is_empty() { heal_button() } else { button(tool, sim) };

@@ -1,4 +1,4 @@
-//! The button of a toolbar action that stands elsewhere: in a menu, or beside the playback buttons.
+//! The button of a toolbar action that stands beside the playback buttons.
 
 use crate::app::common::ui::button::{Button, ButtonKind};
 use crate::app::common::ui::controls::click_handler;

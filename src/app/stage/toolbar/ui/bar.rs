@@ -2,7 +2,7 @@
 //! Where it is narrow, the styles hide some of them and show their entries in the menu instead.
 
 use super::hint::Hint;
-use super::setup::{SwitchOption, setup_menu};
+use super::setup::{SwitchOption, fold_class, setup_menu};
 use crate::app::common::ui::browser;
 use crate::app::common::ui::button::Button;
 use crate::app::common::ui::controls::{click_handler, segmented_control};
@@ -17,14 +17,15 @@ use crate::raft::Family;
 use crate::report::wording::language;
 use yew::prelude::*;
 
-fn action_buttons(run: RunContext<'_>, buttons: Vec<ToolButton>, on_effect: &Callback<Effect>) -> Html {
-    let render_button = |ToolButton { name, text, effect }| {
+fn action_buttons(run: RunContext<'_>, buttons: &[ToolButton], on_effect: &Callback<Effect>) -> Html {
+    let render_button = |ToolButton { name, text, effect, fold }| {
         let is_active = matches!(effect, Effect::Toolbar(ToolbarMsg::Use(tool)) if run.toolbar.tool() == Some(tool));
         let unavailable = matches!(effect, Effect::Toolbar(msg) if run.is_unavailable(msg));
         // A clicked button does not keep the focus, so that Space toggles playback instead of pressing it again.
         let onmousedown = |event: MouseEvent| browser::clear_focus(&event);
         html! {
             <Button
+                class={classes!(fold.map(fold_class))}
                 attribute={("data-action", name.to_owned())}
                 pressed={is_active.then_some(true)}
                 {unavailable}
@@ -44,7 +45,7 @@ fn action_buttons(run: RunContext<'_>, buttons: Vec<ToolButton>, on_effect: &Cal
             role="group"
             aria-label={label!("details-actions")}
         >
-            { for buttons.into_iter().map(render_button) }
+            { for buttons.iter().cloned().map(render_button) }
         </div>
     }
 }
@@ -94,9 +95,9 @@ pub fn toolbar(
             )}
         >
             if has_actions {
-                { action_buttons(run, buttons, on_effect) }
+                { action_buttons(run, &buttons, on_effect) }
                 if run.challenge_attempt().is_none() {
-                    { setup_menu(run, &switches, on_effect) }
+                    { setup_menu(run, &buttons, &switches, on_effect) }
                 }
                 <Hint
                     text={hint}

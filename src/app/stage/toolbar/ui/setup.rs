@@ -1,8 +1,7 @@
 //! The *Set up* menu. In a narrow toolbar it is called *More*, and also holds the controls that do not fit.
 
-use super::action::action_button;
 use crate::app::common::ui::browser;
-use crate::app::common::ui::button::ButtonKind;
+use crate::app::common::ui::button::{Button, ButtonKind};
 use crate::app::common::ui::controls::click_handler;
 use crate::app::common::ui::dropdown::{Dropdown, checkbox_item, menu_item, radio_item};
 use crate::app::common::view::options::RunOption;
@@ -10,10 +9,9 @@ use crate::app::stage::run::model::branch_message::BranchMsg;
 use crate::app::stage::run::model::comparison::ComparisonTarget;
 use crate::app::stage::run::model::context::RunContext;
 use crate::app::stage::run::model::effect::Effect;
-use crate::app::stage::run::model::toolbar::{NodeTool, ToolbarMsg};
 use crate::app::stage::run::model::view_state::Overlay;
+use crate::app::stage::toolbar::model::{Fold, ToolButton};
 use crate::label;
-use crate::lesson::challenge::Tool;
 use crate::report::wording::language;
 use yew::prelude::*;
 
@@ -57,9 +55,30 @@ fn option_items(run: RunContext<'_>, on_effect: &Callback<Effect>) -> Option<Htm
     })
 }
 
-pub fn setup_menu(run: RunContext<'_>, switches: &[Switch], on_effect: &Callback<Effect>) -> Html {
+/// The class that shows a button either in the bar or in the menu.
+pub const fn fold_class(fold: Fold) -> &'static str {
+    match fold {
+        Fold::OnTablet => "folds-on-tablet",
+        Fold::OnPhone => "folds-on-phone",
+    }
+}
+
+pub fn setup_menu(
+    run: RunContext<'_>,
+    buttons: &[ToolButton],
+    switches: &[Switch],
+    on_effect: &Callback<Effect>,
+) -> Html {
     let has_panels = run.is_sandbox() && !browser::is_embedded();
-    let action_item = |text, msg| action_button(run, ButtonKind::MenuItem, text, msg, on_effect);
+    let folded_button = |ToolButton { text, effect, fold, .. }: &ToolButton| {
+        let unavailable = matches!(*effect, Effect::Toolbar(msg) if run.is_unavailable(msg));
+        let onclick = click_handler(effect.clone(), on_effect);
+        Some(html! {
+            <div class={fold_class((*fold)?)}>
+                <Button kind={ButtonKind::MenuItem} {unavailable} {onclick}>{ text.clone() }</Button>
+            </div>
+        })
+    };
     let switch_group = |(name, options): &Switch| {
         let option_item = |(text, is_selected, on_select): &SwitchOption| {
             radio_item(
@@ -83,13 +102,7 @@ pub fn setup_menu(run: RunContext<'_>, switches: &[Switch], on_effect: &Callback
     };
     html! {
         <Dropdown class={classes!("set-up", (!has_panels).then_some("only-folded"))} {caption}>
-            <div class="folded" role="group">
-                <div class="folded-restart">
-                    { action_item(label!("action-restart"), ToolbarMsg::Use(NodeTool::OnNode(Tool::Restart))) }
-                </div>
-                { action_item(label!("action-read"), ToolbarMsg::Use(NodeTool::Read)) }
-                { action_item(label!("toolbar-add-node"), ToolbarMsg::AddNode) }
-            </div>
+            <div class="folded" role="group">{ for buttons.iter().filter_map(folded_button) }</div>
             { for switches.iter().map(switch_group) }
             if has_panels {
                 <hr class="folded" />

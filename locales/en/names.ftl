@@ -42,7 +42,6 @@ raft-term = term
 raft-entry = entry
 raft-entries = entries
 raft-index = index
-raft-commit = commit
 raft-spare = spare
 raft-last-contact = last contact
 

@@ -36,7 +36,6 @@ raft-term = 任期
 raft-entry = 条目
 raft-entries = 条目
 raft-index = 索引
-raft-commit = 提交
 raft-spare = 备用
 raft-last-contact = 上次联系
 

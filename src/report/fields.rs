@@ -70,15 +70,14 @@ pub fn replica_in(language: Phrases, session: &Session, sim: &Sim, id: ReplicaId
     };
     let running_replica = sim.replica(id);
     let phrases = language.for_run(sim);
-    let terminology = phrases.terminology();
-    let [state_label, epoch_label, leader_label, vote_label, log_end_label, commit_label] = terminology.fields;
+    let names = phrases.terminology().fields;
     let mut rows = vec![
-        row(state_label, phrases.node_state(running_replica.map(|_| status.role), sim.ended(id))),
-        row(epoch_label, status.epoch.to_string()),
-        row(leader_label, value_text(phrases, session, Value::Node(status.leader))),
-        row(vote_label, value_text(phrases, session, Value::Node(status.voted))),
-        row(log_end_label, status.end_offset.to_string()),
-        row(commit_label, phrases.offset(status.committed)),
+        row(names.role, phrases.node_state(running_replica.map(|_| status.role), sim.ended(id))),
+        row(names.term, status.epoch.to_string()),
+        row(names.leader, value_text(phrases, session, Value::Node(status.leader))),
+        row(names.vote, value_text(phrases, session, Value::Node(status.voted))),
+        row(names.log_end, status.end_offset.to_string()),
+        row(names.commit, phrases.offset(status.committed)),
     ];
     if sim.is_paused(id) {
         rows.push(row(phrases.field(Field::Paused), phrases.paused_text()));

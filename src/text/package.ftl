@@ -43,7 +43,6 @@ raft-term = term
 raft-entry = entry
 raft-entries = entries
 raft-index = index
-raft-commit = commit
 
 field-state = state
 field-leader = leader

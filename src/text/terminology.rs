@@ -20,13 +20,8 @@ pub struct Terminology {
     pub pulls: bool,
     /// The section or KIP that explains how entries are committed.
     pub source: &'static str,
-    /// The protocol's names for the fields of a node: role, term, leader, vote, log end, and commit position.
-    pub fields: [&'static str; 6],
-    /// The protocol's name for the commit index or high watermark, and a short form of it.
-    pub committed: (&'static str, &'static str),
-    /// The protocol's names for a leader's state per follower: the match index, the next index, the time of the last
-    /// contact, and whether that contact counts for CheckQuorum.
-    pub peers: [&'static str; 4],
+    pub fields: FieldNames,
+    pub peers: PeerFieldNames,
     /// The name of each role, in the order of [`RoleKind`].
     pub role_names: [&'static str; 6],
     /// The name for a node that is not a voter.
@@ -34,6 +29,27 @@ pub struct Terminology {
     /// The names of the message categories, in the order of [`Traffic`](crate::raft::Traffic). A name is empty if the
     /// protocol has no such category.
     pub traffic: [&'static str; TRAFFIC_CATEGORIES],
+}
+
+/// The protocol's names for the fields of a node.
+#[derive(Clone, Copy, Debug)]
+pub struct FieldNames {
+    pub role: &'static str,
+    pub term: &'static str,
+    pub leader: &'static str,
+    pub vote: &'static str,
+    pub log_end: &'static str,
+    /// The commit index or the high watermark.
+    pub commit: &'static str,
+}
+
+/// The protocol's names for a leader's state per follower.
+#[derive(Clone, Copy, Debug)]
+pub struct PeerFieldNames {
+    pub match_index: &'static str,
+    /// Empty in KRaft, whose followers say what they need.
+    pub next_index: &'static str,
+    pub last_contact: &'static str,
 }
 
 impl Terminology {

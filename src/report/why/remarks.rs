@@ -17,12 +17,29 @@ use crate::report::wording::{self, language};
 use crate::requests::{OpenRequest, Request, Wait};
 use crate::session::Session;
 use crate::sim::{Command, Property, TraceEventKind};
-use crate::text::Sentence;
+use crate::text::{Sentence, Terminology};
 use crate::{label, tr};
+
+/// The protocol's name for a variable, and its value as text.
+fn name_and_value(session: &Session, variable: Variable) -> (String, String) {
+    let Terminology { fields, peers, .. } = wording::words(session);
+    let (name, value) = match variable {
+        Variable::Term(term) => (fields.term.to_owned(), Value::Number(term.into())),
+        Variable::Vote(vote) => (fields.vote.to_owned(), Value::Node(vote)),
+        // An unknown commit index is displayed like a missing vote.
+        Variable::Commit(index) => (fields.commit.to_owned(), index.map_or(Value::Node(None), Value::Number)),
+        Variable::Matched(peer, index) => {
+            (format!("{}[{}]", peers.match_index, wording::short_node_name(session, peer)), Value::Number(index))
+        }
+        Variable::LogLength(length) => (label!("cause-log-length"), Value::Number(length)),
+        Variable::Sessions(count) => (label!("cause-sessions"), Value::Number(count)),
+        Variable::Voters(voters) => (label!("cause-voter-set"), Value::Nodes(voters)),
+    };
+    (name, format_value(session, value))
+}
 
 /// Says what a node would have done under the standard rules.
 fn deviation_sentence(session: &Session, difference: &Difference) -> Sentence {
-    let terminology = wording::words(session);
     match difference {
         Difference::Decision(id, note) => {
             let decision = language().for_family(session.base().protocol.family()).note(*id, note).to_clause();
@@ -35,32 +52,8 @@ fn deviation_sentence(session: &Session, difference: &Difference) -> Sentence {
         Difference::Joint(id) => tr!("cause-standard-joint", node = language().who(*id)),
         Difference::NoAnswer(id) => tr!("cause-standard-no-answer", node = language().who(*id)),
         Difference::State(id, variables) => {
-            let [_, term_name, _, vote_name, ..] = terminology.fields;
-            let ((commit_name, _), [match_index_name, ..]) = (terminology.committed, terminology.peers);
-            // The same variable twice: under the standard rules, and in this run.
-            let [(name, standard_value), (_, actual_value)] = variables.map(|variable| {
-                let (name, content) = match variable {
-                    Variable::Term(term) => (term_name.to_owned(), Value::Number(term.into())),
-                    Variable::Vote(vote) => (vote_name.to_owned(), Value::Node(vote)),
-                    // An unknown commit index is displayed like a missing vote.
-                    Variable::Commit(index) => (commit_name.to_owned(), index.map_or(Value::Node(None), Value::Number)),
-                    Variable::Matched(peer, index) => (
-                        format!("{match_index_name}[{}]", wording::short_node_name(session, peer)),
-                        Value::Number(index),
-                    ),
-                    Variable::LogLength(length) => (label!("cause-log-length"), Value::Number(length)),
-                    Variable::Sessions(count) => (label!("cause-sessions"), Value::Number(count)),
-                    Variable::Voters(voters) => (label!("cause-voter-set"), Value::Nodes(voters)),
-                };
-                (name, format_value(session, content))
-            });
-            tr!(
-                "cause-standard-state",
-                node = language().who(*id),
-                name = name,
-                standard = standard_value,
-                actual = actual_value
-            )
+            let [(name, standard), (_, actual)] = variables.map(|variable| name_and_value(session, variable));
+            tr!("cause-standard-state", node = language().who(*id), name = name, standard = standard, actual = actual)
         }
         Difference::Other => tr!("cause-standard-other"),
     }
@@ -84,8 +77,8 @@ fn single_cause_verdict(blame: &Blame, replay_result: Sentence) -> Sentence {
     }
 }
 
-/// What the replays have shown some causes to bring about, as an infinitive. It can be less than the question asks
-/// about: a crash ends a leadership, but does not choose the successor.
+/// Names the effect that the replays have tested, such as "to violate safety". The effect can be narrower than
+/// the question: a crash ends a leadership, but does not choose the successor.
 fn tested_effect(session: &Session, effect: Effect) -> Sentence {
     let phrases = wording::phrases(session);
     match effect {

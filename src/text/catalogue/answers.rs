@@ -143,7 +143,7 @@ impl Phrases {
             Property::LinearizableReads => self.label("property-linearizable-reads"),
             Property::ExactlyOnce => self.label("property-exactly-once"),
         };
-        let (commit_word, _) = terminology.committed;
+        let commit_word = terminology.fields.commit;
         let Terminology { epoch: term_word, entry: entry_word, entries: entries_word, place: index_word, .. } =
             *terminology;
         let meaning = match property {

@@ -12,7 +12,7 @@ use crate::tr;
 impl Phrases {
     /// Why a node halted with a fatal error.
     pub fn fault(self, node: ReplicaId, fault: Fault) -> Sentence {
-        let (commit_word, _) = self.terminology().committed;
+        let commit_word = self.terminology().fields.commit;
         match fault {
             Fault::ContradictoryLeader { epoch: term } => {
                 tr!(for self, "halt-contradictory-leader", node, term = self.term(term))

@@ -51,7 +51,7 @@ impl Phrases {
         if let Some(write) = missing_write {
             return tr!(for self, "violated-write-lost", write = write_name(self, write));
         }
-        let (commit_word, _) = terminology.committed;
+        let commit_word = terminology.fields.commit;
         match property {
             Property::ElectionSafety => tr!(for self, "violated-election-safety", term = self.term(term)).capital(),
             Property::LeaderAppendOnly => tr!(for self, "violated-leader-append-only"),

@@ -8,6 +8,7 @@ use super::shared;
 use crate::label;
 use crate::raft::classic::MessageKind;
 use crate::raft::{MessageSummary, Verdict};
+use crate::text::terminology::{FieldNames, PeerFieldNames};
 use crate::text::{Phrases, Terminology};
 
 /// The words that shared sentences use for this protocol. [`Terminology`] describes each field.
@@ -23,15 +24,14 @@ pub fn terminology(phrases: Phrases) -> Terminology {
         // The leader pushes entries; followers do not fetch them.
         pulls: false,
         source: "Raft §5.3",
-        fields: [
-            phrases.label("field-state"),
-            "currentTerm",
-            phrases.label("field-leader"),
-            "votedFor",
-            phrases.label("field-last-index"),
-            "commitIndex",
-        ],
-        committed: ("commitIndex", phrases.label("raft-commit")),
+        fields: FieldNames {
+            role: phrases.label("field-state"),
+            term: "currentTerm",
+            leader: phrases.label("field-leader"),
+            vote: "votedFor",
+            log_end: phrases.label("field-last-index"),
+            commit: "commitIndex",
+        },
         role_names: [
             phrases.label("role-unattached"),
             phrases.label("role-pre-candidate"),
@@ -41,8 +41,11 @@ pub fn terminology(phrases: Phrases) -> Terminology {
             phrases.label("role-resigned"),
         ],
         observer: phrases.label("raft-spare"),
-        // What a leader tracks for each follower.
-        peers: ["matchIndex", "nextIndex", phrases.label("raft-last-contact"), "CheckQuorum"],
+        peers: PeerFieldNames {
+            match_index: "matchIndex",
+            next_index: "nextIndex",
+            last_contact: phrases.label("raft-last-contact"),
+        },
         // The categories of messages. The two empty ones, BeginQuorumEpoch and EndQuorumEpoch, exist only in KRaft.
         traffic: [
             phrases.label("traffic-votes"),

@@ -7,6 +7,7 @@ pub mod tasks;
 use super::shared;
 use crate::raft::kraft::{ChangeKind, MessageKind};
 use crate::raft::{MessageSummary, Verdict};
+use crate::text::terminology::{FieldNames, PeerFieldNames};
 use crate::text::{Phrases, Terminology};
 
 /// The words that shared sentences use for this protocol. [`Terminology`] describes each field.
@@ -22,15 +23,14 @@ pub fn terminology(phrases: Phrases) -> Terminology {
         // Followers fetch entries from the leader.
         pulls: true,
         source: "KIP-595",
-        fields: [
-            phrases.label("field-role"),
-            phrases.label("field-epoch"),
-            phrases.label("field-leader"),
-            phrases.label("field-voted-for"),
-            phrases.label("field-end-offset"),
-            phrases.label("field-high-watermark"),
-        ],
-        committed: (phrases.label("field-high-watermark"), "HW"),
+        fields: FieldNames {
+            role: phrases.label("field-role"),
+            term: phrases.label("field-epoch"),
+            leader: phrases.label("field-leader"),
+            vote: phrases.label("field-voted-for"),
+            log_end: phrases.label("field-end-offset"),
+            commit: phrases.label("field-high-watermark"),
+        },
         role_names: [
             phrases.label("role-unattached"),
             phrases.label("role-prospective"),
@@ -40,8 +40,11 @@ pub fn terminology(phrases: Phrases) -> Terminology {
             phrases.label("role-resigned"),
         ],
         observer: phrases.label("kraft-observer"),
-        // What a leader tracks for each follower. KRaft has no next index, so that name is empty.
-        peers: [phrases.label("kraft-fetch-offset"), "", phrases.label("kraft-last-fetch"), "check-quorum"],
+        peers: PeerFieldNames {
+            match_index: phrases.label("kraft-fetch-offset"),
+            next_index: "",
+            last_contact: phrases.label("kraft-last-fetch"),
+        },
         // The categories of messages.
         traffic: [
             phrases.label("traffic-votes"),

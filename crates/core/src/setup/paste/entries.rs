@@ -29,6 +29,17 @@ fn is_unmarked_value(token: &Token<'_>) -> bool {
     token.is_unmarked() && (token.is_number() || token.is(Word::PrefixedTerm))
 }
 
+/// Whether another `bracket` with a number in it starts at `position`, or after a short gap such as `, ` or `, Entry`.
+fn is_followed_by_entry(tokens: Tokens<'_>, position: usize, bracket: Kind) -> bool {
+    let is_gap = |token: &&Token<'_>| {
+        let ends_log = token.bracket_depth == 0 && token.is_symbol("\n");
+        (token.is_separator() && !ends_log) || token.is(Word::Log)
+    };
+    let start = position + tokens[position..].iter().take(3).take_while(is_gap).count();
+    tokens.get(start).is_some_and(|token| token.kind == bracket)
+        && tokens[start..end_of(tokens, start)].iter().any(Token::is_number)
+}
+
 impl Notation {
     pub fn detect(tokens: Tokens<'_>) -> Self {
         let mut notation = Self::default();
@@ -51,22 +62,13 @@ impl Notation {
             if number_count == 0 || inner_tokens.iter().any(|other_token| other_token.kind == token.kind) {
                 continue;
             }
-            let is_gap = |other_token: &&Token<'_>| {
-                other_token.is_separator() && (other_token.bracket_depth > 0 || !other_token.is_symbol("\n"))
-                    || other_token.is(Word::Log)
-            };
-            // The start of the next item, after a short gap such as `, ` or `, Entry`.
-            let next_item_start = end + tokens[end..].iter().take(3).take_while(is_gap).count();
             // `[1, 1, 2]` is a whole log. A bracket encloses an entry if it repeats or is nested, as in `[(1, 1)]`.
-            if number_count != 2
-                && token.is_symbol("[")
-                && inner_tokens.iter().all(|other_token| other_token.word().is_none() && other_token.bracket_span == 1)
-            {
+            let has_only_values = inner_tokens.iter().all(|inner| inner.word().is_none() && inner.bracket_span == 1);
+            let is_whole_log = token.is_symbol("[") && number_count != 2 && has_only_values;
+            let is_nested = token.bracket_depth > 0 && token.is_symbol("(<");
+            if is_whole_log {
                 list_brackets.push(token.kind);
-            } else if tokens.get(next_item_start).is_some_and(|other_token| other_token.kind == token.kind)
-                && tokens[next_item_start..end_of(tokens, next_item_start)].iter().any(Token::is_number)
-                || token.bracket_depth > 0 && token.is_symbol("(<")
-            {
+            } else if is_nested || is_followed_by_entry(tokens, end, token.kind) {
                 notation.tuple_bracket = notation.tuple_bracket.or(Some(token.kind));
             }
         }
@@ -81,26 +83,26 @@ impl Notation {
         let is_break = |position: usize| {
             let is_inside_pair =
                 self.has_comma_pairs && tokens[position].is_symbol(",") && is_adjacent_at(tokens, position + 1);
-            tokens[position].is_separator() && !is_inside_pair || tokens[position].is_symbol("…")
+            (tokens[position].is_separator() && !is_inside_pair) || tokens[position].is_symbol("…")
         };
         let joins_previous = |position: usize| {
             let (previous, token) = (&tokens[position - 1], &tokens[position]);
             let starts_next_bracket =
                 previous.text.ends_with([')', ']', '}', '>']) && token.text.starts_with(['(', '[', '{', '<']);
-            // An operator holds a phrase together despite spaces, as in `x ← 5` or `2: 1`. So does the key in `term 2`.
-            let is_linked = token.is_symbol("←=@:×")
-                || previous.is_symbol("←=@×")
-                || previous.is_symbol(":")
-                    && position > 1
-                    && (is_unmarked_value(&tokens[position - 2]) || !token.is_unmarked())
-                || previous.is(Word::Term) && !token.is_unmarked();
+            let touches_previous = token.spaces_before == 0 && !starts_next_bracket;
+            // These three hold a phrase together despite spaces, as in `x ← 5`, `2: 1` and `term 2`.
+            let is_at_operator = token.is_symbol("←=@:×") || previous.is_symbol("←=@×");
+            let is_value_after_colon = previous.is_symbol(":")
+                && position > 1
+                && (is_unmarked_value(&tokens[position - 2]) || !token.is_unmarked());
+            let is_value_of_term = previous.is(Word::Term) && !token.is_unmarked();
             // In `term 2:1 1`, the log after the colon is not part of the variable before it.
             let follows_variable =
                 previous.is_symbol(":=") && position > 1 && tokens[position - 2].meaning().is_variable();
             !is_break(position)
                 && !is_break(position - 1)
                 && !follows_variable
-                && (token.spaces_before == 0 && !starts_next_bracket || is_linked)
+                && (touches_previous || is_at_operator || is_value_after_colon || is_value_of_term)
         };
         let phrase_starts: Vec<usize> = top_level_positions(tokens)
             .filter(|&position| position == 0 || !joins_previous(position))

@@ -246,12 +246,12 @@ fn last_vote(session: &Session, id: ReplicaId) -> Option<FlightName> {
 fn replication_table(session: &Session, id: ReplicaId) -> Option<Table> {
     let peer_lines = fields::peers(session.sim(), id);
     let has_next_index = peer_lines.iter().any(|line| line.next.is_some());
-    let [match_heading, next_index_heading, contact_heading, _] = wording::words(session).peers;
+    let headings = wording::words(session).peers;
     let node_heading = label!("details-node");
-    let headings = [node_heading.as_str(), match_heading]
+    let headings = [node_heading.as_str(), headings.match_index]
         .into_iter()
-        .chain(has_next_index.then_some(next_index_heading))
-        .chain([contact_heading]);
+        .chain(has_next_index.then_some(headings.next_index))
+        .chain([headings.last_contact]);
     let row = |line: &fields::PeerLine| {
         let leading_cells = [wording::short_node_name(session, line.id), line.matched.clone()];
         let next_index_cell = line.next.clone().filter(|_| has_next_index);

@@ -13,7 +13,7 @@ use std::ops::Range;
 /// The names and the values of a node's variables.
 fn variables(session: &Session, id: ReplicaId, replica: &AnyReplica) -> Vec<(String, String)> {
     let (terminology, status) = (wording::words(session), replica.status());
-    let (is_kraft, [match_index_name, ..]) = (terminology.pulls, terminology.peers);
+    let (is_kraft, match_index_name) = (terminology.pulls, terminology.peers.match_index);
     let commit_label = if is_kraft { label!("inspector-high-watermark") } else { label!("inspector-commit") };
     let mut named_values = vec![
         (terminology.epoch.to_owned(), status.epoch.to_string()),

@@ -28,7 +28,7 @@ pub fn stored_counterexample(family: Family, rule_change: RuleChange) -> Option<
     let mut session = Session::from_run(Run::from_link(counterexample_link(family, rule_change)).ok()??).ok()?;
     // Play until the first violation, or until the run has no actions left.
     while session.sim().violations().is_empty()
-        && session.actions().iter().any(|action| action.step >= session.position())
+        && session.commands().iter().any(|action| action.step >= session.position())
         && session.step()
     {}
     FoundRun::here(&session)

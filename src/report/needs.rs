@@ -3,7 +3,7 @@
 use super::counterexample::RequiredAction;
 use super::narration::summary::narration;
 use super::wording;
-use crate::hunt::without_action;
+use crate::hunt::without_command;
 use crate::session::Session;
 
 /// Each action before the current position, in order, with the outcome of the run without it.
@@ -18,7 +18,7 @@ pub fn action_explanations(session: &Session) -> Vec<RequiredAction> {
     performed_actions
         .map(|(index, action)| {
             let session_without_action =
-                Session::from_run(without_action(&run, index)).expect("a run without one of its acts");
+                Session::from_run(without_command(&run, index)).expect("a run without one of its acts");
             let is_single_step = false;
             RequiredAction {
                 at_us: action.at_us,

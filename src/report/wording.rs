@@ -149,7 +149,7 @@ pub fn step_phrases(session: &Session, trace: &[TraceEvent]) -> Phrases {
 fn forced_timeout_trace<'a>(session: &'a Session, trace: &[TraceEvent]) -> Option<&'a [TraceEvent]> {
     let role_change_event =
         trace.iter().find(|event| matches!(event.kind, TraceEventKind::Note(note) if note.role_change().is_some()))?;
-    let forcing_action = session.actions().iter().rfind(|action| match action.command {
+    let forcing_action = session.commands().iter().rfind(|action| match action.command {
         Command::RunNow { event: EventName::Timer { replica, timer, .. } } if replica == role_change_event.replica => {
             action.at_us < role_change_event.at_us && matches!(timer.kind, TimerKind::Election | TimerKind::Fetch)
         }

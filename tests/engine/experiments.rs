@@ -91,7 +91,7 @@ fn every_trial_opens_as_the_run_that_was_measured() {
                 );
                 assert!(trial.winner.is_none_or(|node| session.leader().is_some_and(|(leader, _)| leader == id(node))));
                 let crashed_us =
-                    session.actions().iter().find(|it| matches!(it.command, Command::Crash { .. })).map(|it| it.at_us);
+                    session.commands().iter().find(|it| matches!(it.command, Command::Crash { .. })).map(|it| it.at_us);
                 if preset == "figure_16" {
                     assert_eq!(Some(session.playhead_us() - trial.leaderless_us), crashed_us);
                 }
@@ -164,7 +164,7 @@ fn each_unsafe_variant_has_a_stored_counterexample() {
         serde_json::from_str(include_str!("../../lessons/rules/variants.json")).unwrap();
     for variant in Variant::ALL.iter().filter(|it| it.impact() == Impact::Unsafe) {
         let mut session = Session::from_run(Run::from_link(&stored[variant.name()]).unwrap().unwrap()).unwrap();
-        while session.actions().iter().any(|it| it.step >= session.position()) && session.step() {}
+        while session.commands().iter().any(|it| it.step >= session.position()) && session.step() {}
         assert_eq!(session.base().protocol.changes(), [RuleChange::Variant(*variant)]);
         assert!(!session.sim().violations().is_empty(), "{variant:?}");
     }

@@ -61,12 +61,12 @@ fn an_action_can_be_scheduled_and_moves_to_the_other_protocol() {
 #[test]
 fn the_list_of_actions_follows_the_history() {
     let mut session = elected(Family::Classic, 0);
-    let count = session.actions().len();
+    let count = session.commands().len();
     session.act(set_interval(1, 9_000)).unwrap();
     session.act(Command::Pause { replica: ReplicaId(2) }).unwrap();
-    assert_eq!(session.actions().len(), count + 2);
+    assert_eq!(session.commands().len(), count + 2);
     assert!(session.undo().unwrap());
-    assert_eq!(session.actions()[count..].iter().map(|it| it.command).collect::<Vec<_>>(), [set_interval(1, 9_000)]);
+    assert_eq!(session.commands()[count..].iter().map(|it| it.command).collect::<Vec<_>>(), [set_interval(1, 9_000)]);
 }
 
 #[test]

@@ -84,7 +84,7 @@ fn states_of_random_runs_get_a_history_that_replays_to_them() {
         };
         let replay = Session::from_run(Run::from_link(&found.run.to_link()).unwrap().unwrap()).unwrap();
         assert!(replay.base().starts.is_empty() && replay.sim().violations().is_empty(), "seed {seed}");
-        assert!(replay.actions().iter().all(|it| !matches!(it.command, Command::Edit { .. })), "seed {seed}");
+        assert!(replay.commands().iter().all(|it| !matches!(it.command, Command::Edit { .. })), "seed {seed}");
         let mut is_exact = true;
         for id in sim.ids() {
             let [(real, is_up), (again, is_up_again)] =

@@ -73,7 +73,7 @@ fn for_open_request(session: &Session, requests: &[OpenRequest]) -> Option<Sente
 
 /// The node that the last requested change was to make a voter, if it is running and is not one yet.
 fn awaited_voter(session: &Session) -> Option<ReplicaId> {
-    let (change, nodes) = session.past_actions().iter().rev().find_map(|action| match action.command {
+    let (change, nodes) = session.past_commands().iter().rev().find_map(|action| match action.command {
         Command::ChangeMembers { change, nodes, .. } => Some((change, nodes)),
         _ => None,
     })?;
@@ -98,7 +98,7 @@ fn for_resignation(session: &Session) -> Option<Sentence> {
         && !sim.ids().any(|id| seeks_votes(sim, id));
     let is_announced =
         !sim.flights().any(|(_, flight)| flight.message.summary().kind.rpc() == Some(Rpc::EndQuorumEpoch));
-    let is_clock_still = session.past_actions().last()?.at_us == session.playhead_us();
+    let is_clock_still = session.past_commands().last()?.at_us == session.playhead_us();
     (is_waiting && is_announced && is_clock_still).then(|| tr!("advice-successors-wait"))
 }
 

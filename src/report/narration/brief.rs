@@ -155,7 +155,7 @@ fn role_brief(session: &Session, input: &Input, context: &ChangeContext) -> Opti
 
 /// Whether a node that was added to the run has been started only once so far.
 fn is_first_start(session: &Session, id: ReplicaId) -> bool {
-    let past_actions = session.past_actions().iter();
+    let past_actions = session.past_commands().iter();
     let start_commands = past_actions.map(|action| action.command).filter(
         |command| matches!(*command, Command::Restart { replica, .. } | Command::Resume { replica } if replica == id),
     );

@@ -16,7 +16,7 @@ use crate::text::Phrases;
 
 /// Why the cluster makes no progress, if it makes none.
 pub(super) fn current_stall(session: &Session) -> Option<Stall> {
-    let past = Past { now_us: session.playhead_us(), marks: session.past_marks(), actions: session.past_actions() };
+    let past = Past { now_us: session.playhead_us(), marks: session.past_marks(), commands: session.past_commands() };
     match cluster_state(session.sim(), None) {
         ClusterState::Broken { .. } => None,
         ClusterState::TooFew => without_quorum(session.sim()),
@@ -42,7 +42,7 @@ impl<'a> Moment<'a> {
     /// end. An idle cluster thus keeps its news.
     pub fn of(session: &'a Session) -> Self {
         let (sim, present) = (session.sim(), session.begun());
-        let past_actions = session.past_actions();
+        let past_actions = session.past_commands();
         // An unfinished step can already have a mark.
         let last_mark = session.marks().iter().rfind(|mark| mark.step <= present);
         let last_activity =
@@ -69,7 +69,7 @@ impl<'a> Moment<'a> {
     }
 
     pub fn last_move(&self) -> Option<Placed> {
-        self.session.past_actions().iter().rfind(|action| starts_something(action.command)).copied()
+        self.session.past_commands().iter().rfind(|action| starts_something(action.command)).copied()
     }
 
     /// The node that the user's last move has timed out.

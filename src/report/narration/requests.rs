@@ -111,7 +111,7 @@ pub(super) fn inherited_write(moment: &Moment<'_>) -> Option<Statement> {
 /// The user's latest requests that are open at a node, and what blocks the last of them, for its card.
 pub(crate) fn at_node(session: &Session, id: ReplicaId) -> Vec<Sentence> {
     let mut requests = open_requests(session.sim());
-    requests.retain(|open| open.node == id && open.action(session).is_some());
+    requests.retain(|open| open.node == id && open.command(session).is_some());
     let latest_requests = &requests[requests.len().saturating_sub(REQUESTS_ON_CARD_MAX)..];
     let mut texts: Vec<_> = latest_requests.iter().map(|&open| describe(session, open).text).collect();
     texts.dedup();

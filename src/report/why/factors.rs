@@ -108,7 +108,7 @@ fn partition_sides(session: &Session, groups: Groups) -> Sentence {
 
 /// Says whom a factor affects, and how much.
 pub(super) fn sentence(session: &Session, factor: &Factor) -> Sentence {
-    let (phrases, action) = (wording::phrases(session), factor.parts[0].action);
+    let (phrases, action) = (wording::phrases(session), factor.parts[0].command);
     let (nodes, duration_text) =
         (phrases.nodes(factor.nodes()), |duration_us: u32| phrases.duration(duration_us.into()));
     // A lasting condition, such as a slow link, is completed below with when it began. A single event, such as a crash,

@@ -150,7 +150,7 @@ pub fn title(inquiry: &Inquiry, cause_chain: &Chain) -> Sentence {
 /// The user's action that is event number `step`, if there is one. An action is stored with the position before it.
 pub fn action_at(session: &Session, step: u64) -> Option<Command> {
     session
-        .actions()
+        .commands()
         .iter()
         .find(|placed_action| placed_action.step + 1 == step)
         .map(|placed_action| placed_action.command)
@@ -403,8 +403,8 @@ pub fn link_sentence(inquiry: &Inquiry, chain_link: &Link) -> Sentence {
             }
         }
         // A link's `factor` is the fault, client request or unusual setting that it describes.
-        Event::Fault { actions, .. } if !chain_link.lost_hops.is_empty() => {
-            obstacles::drop_sentence(session, actions, &chain_link.lost_hops)
+        Event::Fault { commands, .. } if !chain_link.lost_hops.is_empty() => {
+            obstacles::drop_sentence(session, commands, &chain_link.lost_hops)
         }
         Event::Fault { .. } | Event::Request { .. } | Event::Setting { .. } => {
             chain_link.factor.as_ref().map(|factor| factors::sentence(session, factor)).unwrap_or_default()

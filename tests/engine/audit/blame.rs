@@ -38,7 +38,7 @@ fn actions(session: &Session) -> Vec<(u64, Command)> {
     let intervals =
         session.sim().ids().map(|replica| Command::SetSyncInterval { replica, interval_us: disk.sync_interval_us });
     let settings = durations.chain(intervals).chain([Command::SetLink { link: None, conditions }]);
-    settings.map(|it| (0, it)).chain(session.actions().iter().map(|it| (it.step + 1, it.command))).collect()
+    settings.map(|it| (0, it)).chain(session.commands().iter().map(|it| (it.step + 1, it.command))).collect()
 }
 
 const fn is_forced_timeout(command: Command) -> bool {
@@ -242,7 +242,7 @@ impl Experiment<'_> {
             session.set_playhead(at_us);
         };
         let mut last = self.start.position();
-        for placed in self.session.actions().iter().filter(|it| it.step >= self.start.position() && it.at_us <= end_us)
+        for placed in self.session.commands().iter().filter(|it| it.step >= self.start.position() && it.at_us <= end_us)
         {
             run_to(
                 &mut session,

@@ -86,7 +86,7 @@ impl Past {
         }
         let mut inputs_by_step = BTreeMap::new();
         for (step, (_, trace)) in all.iter_mut().enumerate().skip(1) {
-            let tasks = session.actions().iter().find(|it| it.step + 1 == step as u64).map_or(0, |it| it.tasks);
+            let tasks = session.commands().iter().find(|it| it.step + 1 == step as u64).map_or(0, |it| it.tasks);
             if tasks > 0 || crowded_steps.contains(&step) {
                 let Replay { start, mut inputs, .. } = Replay::past(session, step as u64).unwrap();
                 if tasks > 0 {
@@ -546,7 +546,7 @@ pub fn audit_chain(session: &Session, past: &Past, chain: &Value, report: &mut R
     let is_event = |link: &&Value| {
         !["fault", "request", "setting", "unheard", "lost"].contains(&link["code"].as_str().unwrap())
             && (link["code"] != "other"
-                || session.actions().iter().all(|placed| placed.step + 1 != number(&link["step"])))
+                || session.commands().iter().all(|placed| placed.step + 1 != number(&link["step"])))
     };
     if links.iter().filter(is_event).count() > 8
         || (1..links.len()).any(|index| links[..index].contains(&links[index]))

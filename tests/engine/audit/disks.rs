@@ -67,7 +67,7 @@ pub fn troubled(seed: u64) -> Session {
 }
 
 fn past(session: &Session) -> impl DoubleEndedIterator<Item = &Placed> {
-    session.actions().iter().filter(|placed| placed.step < session.position())
+    session.commands().iter().filter(|placed| placed.step < session.position())
 }
 
 fn durations(session: &Session, node: u8) -> Durations {

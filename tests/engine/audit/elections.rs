@@ -367,7 +367,7 @@ pub fn audit_precedence(session: &Session, text: &str, report: &mut Report) {
         .any(|(key, _)| candidates.iter().any(|&it| id(it) == key.from) && side.iter().any(|&it| id(it) == key.to));
     let last_move = super::news::start_of_news(session).checked_sub(1);
     let is_forced = session
-        .actions()
+        .commands()
         .iter()
         .any(|action| Some(action.step) == last_move && matches!(action.command, Command::RunNow { .. }));
     let says = |phrases: &[&str]| phrases.iter().any(|phrase| text.contains(phrase));

@@ -180,7 +180,7 @@ fn election_fault(session: &Session, node: u8, row: &Forecast, report: &mut Repo
     }
     if reason.contains("task was cancelled") {
         let cancelled = |command| matches!(command, Command::Cancel { replica, .. } if replica == id(node));
-        let mut commands = session.actions().iter().map(|placed| placed.command);
+        let mut commands = session.commands().iter().map(|placed| placed.command);
         return (!commands.any(cancelled)).then_some("no task was cancelled");
     }
     if reason.contains("is stale") || reason.contains("may still be active") {

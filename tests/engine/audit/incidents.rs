@@ -194,7 +194,7 @@ fn print_chains() {
         };
         println!("=== Seed {seed}: {} nodes, {protocol}, changed rules: {:?}", run.replicas, run.protocol.changes());
         println!("Settings: {:?}, {:?}, {:?}", run.protocol.timing(), run.links, run.extensions.disk);
-        for placed in session.actions() {
+        for placed in session.commands() {
             let text = raftwerk::internal::report::wording::phrases(&session).command(&placed.command).plain(&[]);
             let detail = match placed.command {
                 Command::SetLink { conditions, .. } => format!("{conditions:?}"),

@@ -25,7 +25,7 @@ struct Claim<'a> {
 
 /// The position after the user's last move, or 0.
 pub fn start_of_news(session: &Session) -> u64 {
-    let mut past_actions = session.actions().iter().rev().filter(|action| action.step < session.position());
+    let mut past_actions = session.commands().iter().rev().filter(|action| action.step < session.position());
     let last_move = past_actions.find(|action| match action.command {
         Command::RunNow { event: EventName::Timer { timer, .. } } => {
             matches!(timer.kind, TimerKind::Election | TimerKind::Fetch)
@@ -149,7 +149,7 @@ impl Claim<'_> {
     }
 
     fn has_command(&self, is_wanted: impl Fn(Command) -> bool) -> bool {
-        self.session.actions().iter().map(|action| action.command).any(is_wanted)
+        self.session.commands().iter().map(|action| action.command).any(is_wanted)
     }
 
     fn has_lost_pre_vote(&self) -> bool {

@@ -145,7 +145,7 @@ impl Scene {
     fn audit(&self, report: &mut Report) {
         let (session, text) = (&self.lecture.session, headline(&self.lecture.session));
         let moves = || {
-            let commands = session.actions().iter().map(|action| action.command);
+            let commands = session.commands().iter().map(|action| action.command);
             commands.filter(|command| !matches!(command, Command::RunNow { .. })).collect::<Vec<_>>()
         };
         let fault = |report: &mut Report, kind: &str| {

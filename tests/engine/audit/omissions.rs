@@ -33,7 +33,7 @@ fn violates_without(session: &Session, past: &Past, skipped: u64, end: u64) -> b
         while replay.next_due_us() < at_us && replay.position() < 2 * end + 6_000 && replay.step_unseen() {}
     };
     let mut last = 0;
-    for placed in session.actions().iter().filter(|it| it.at_us <= end_us) {
+    for placed in session.commands().iter().filter(|it| it.at_us <= end_us) {
         run_to(&mut replay, placed.at_us);
         for _ in (last + 1..=placed.step).filter(|&it| time_us(it) == placed.at_us) {
             let _ = replay.next_due_us() == placed.at_us && replay.step_unseen();
@@ -56,7 +56,7 @@ fn shows_interruptions(session: &Session, past: &Past, links: &[Value], report: 
         return true;
     }
     let (mut shown, mut is_complete) = (0, true);
-    for placed in session.actions().iter().rev().filter(|it| it.step < end) {
+    for placed in session.commands().iter().rev().filter(|it| it.step < end) {
         let step = usize::try_from(placed.step + 1).unwrap();
         let (kind, restart) = match placed.command {
             Command::Crash { replica, .. } | Command::Shutdown { replica, .. } | Command::FailTask { replica, .. } => {
@@ -107,7 +107,7 @@ fn differs_from_standard(session: &Session, past: &Past, end: usize) -> bool {
             .map(|it| (it.epoch, it.voted, it.committed, sim.log(id).unwrap().end_offset()))
     };
     past.0[1..=end].iter().any(|(actual, _)| {
-        let has_stepped = match session.actions().iter().find(|it| it.step == standard.steps()) {
+        let has_stepped = match session.commands().iter().find(|it| it.step == standard.steps()) {
             Some(&placed) => (0..placed.tasks).all(|_| standard.step_task()) && standard.perform(placed).is_ok(),
             None => standard.step(),
         };

@@ -122,7 +122,7 @@ fn replay(session: &Session, fragment: &str) -> Option<BTreeMap<u32, Term>> {
             terms.entry(won).or_default().winners.insert(node);
         }
         if run.position() >= end || !run.step() {
-            return (!run.actions().iter().any(is_fault)).then_some(terms);
+            return (!run.commands().iter().any(is_fault)).then_some(terms);
         }
     }
 }

@@ -22,8 +22,9 @@ fn drop_each(session: &mut Session, messages: Vec<FlightName>) {
 
 /// Whether an action is among the drops with which a partition begins.
 pub fn is_drop_at_partition(original: &Session, placed: &Placed) -> bool {
-    let command_at =
-        |step| Some(original.actions().iter().find(|other| (other.step, other.at_us) == (step, placed.at_us))?.command);
+    let command_at = |step| {
+        Some(original.commands().iter().find(|other| (other.step, other.at_us) == (step, placed.at_us))?.command)
+    };
     let dropped_link =
         |step| if let Command::Drop { from, to, .. } = command_at(step)? { Some((from, to)) } else { None };
     let end = (placed.step..u64::MAX).find(|&step| dropped_link(step).is_none()).unwrap();

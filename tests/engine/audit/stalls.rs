@@ -209,7 +209,7 @@ fn had_majority_before_change(session: &Session) -> bool {
     let (sim, leader) = (session.sim(), newest_leader(session.sim()).expect("a leader"));
     let is_linked =
         |peer| peer == leader || is_running(sim, peer) && delivers(sim, leader, peer) && delivers(sim, peer, leader);
-    let changes = session.actions().iter().filter(|it| matches!(it.command, Command::ChangeMembers { .. }));
+    let changes = session.commands().iter().filter(|it| matches!(it.command, Command::ChangeMembers { .. }));
     let mut old_voters = changes.filter_map(|change| Some(nodes(session.after_step(change.step)?.voters().all())));
     old_voters.any(|voters| suffices(sim, &those(sim, is_linked), &[voters], true))
 }

@@ -461,7 +461,7 @@ fn audit_transfer(session: &Session, results: &Results, end: u64, name: &str, re
         let has_stepped_down = results.facts.iter().any(|(position, fact)| {
             *position <= end && matches!(fact, Fact::SteppedDown { node, .. } if *node == leader)
         });
-        let was_asked = session.actions().iter().filter(|action| action.step < end).any(|action| {
+        let was_asked = session.commands().iter().filter(|action| action.step < end).any(|action| {
             matches!(action.command,
                 Command::Transfer { replica, to } if replica == id(leader) && to.is_none_or(|to| to == id(successor)))
         });
@@ -532,7 +532,7 @@ fn audit_run(mut run: Run, alter: &dyn Fn(String) -> String, report: &mut Report
                 report.fault(&session, kind, || format!("{fact:?} in “{name}”"));
             }
             let is_written_again = |since: u64| {
-                session.actions().iter().any(|it| {
+                session.commands().iter().any(|it| {
                     it.step >= since
                         && matches!(
                             it.command,

@@ -131,7 +131,7 @@ fn named(session: &Session, chain: &Value) -> Vec<u64> {
     let links = chain["links"].as_array().unwrap().iter().filter(|link| link["is_cause"] == true);
     let action = |link: &Value| {
         let step: u64 = link["step"].as_str().unwrap().parse().unwrap();
-        session.actions().iter().find(|it| it.step + 1 == step).unwrap().at_us / 1_000
+        session.commands().iter().find(|it| it.step + 1 == step).unwrap().at_us / 1_000
     };
     links.map(action).collect()
 }
@@ -242,7 +242,7 @@ fn every_counterexample_marks_where_the_standard_rules_differ_and_gives_the_reas
                     )
             }
         };
-        assert!(!is_variant || !session.actions().iter().any(|it| is_extra(it.command)), "{change}");
+        assert!(!is_variant || !session.commands().iter().any(|it| is_extra(it.command)), "{change}");
     }
 }
 

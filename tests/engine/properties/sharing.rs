@@ -96,7 +96,7 @@ fn a_feasible_plan_that_precedes_the_commands_of_a_file_runs_after_them() {
         "plans": [{"at_us": "100", "command": {"crash": {"replica": 1}}}],
         "commands": [{"step": "0", "at_us": "500", "command": {"crash": {"replica": 2}}}]}));
     session.run_ms(1);
-    assert_eq!(session.actions().iter().map(|it| it.at_us).collect::<Vec<_>>(), [500, 500]);
+    assert_eq!(session.commands().iter().map(|it| it.at_us).collect::<Vec<_>>(), [500, 500]);
 }
 
 #[test]

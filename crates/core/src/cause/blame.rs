@@ -84,16 +84,16 @@ impl Builder<'_> {
 
     /// Whether an effect follows from the faults alone, whoever leads and whenever the messages arrive.
     fn is_independent_of_timing(&self, effect: Effect) -> bool {
-        // These actions take several messages to complete, so their result depends on timing.
-        let is_gradual = |action| matches!(action, Command::ChangeMembers { .. } | Command::Shutdown { .. });
+        // These commands take several messages to complete, so their result depends on timing.
+        let is_gradual = |command| matches!(command, Command::ChangeMembers { .. } | Command::Shutdown { .. });
         effect == Effect::NoQuorum
             && !self.session.sim().has_lost_a_disk()
-            && !self.session.actions().iter().any(|placed_action| is_gradual(placed_action.command))
+            && !self.session.commands().iter().any(|placed| is_gradual(placed.command))
     }
 
     /// The position at which the replays branch off the run: `onset`, or just before a suspect if that is earlier. It
     /// is kept as late as possible, because a replay that elects another leader changes the meaning of each later
-    /// action.
+    /// command.
     fn start_of_replays(&self, suspects: &[Factor], effect: Effect, onset: u64) -> u64 {
         let is_independent_of_timing = self.is_independent_of_timing(effect);
         let last_election = self
@@ -114,7 +114,7 @@ impl Builder<'_> {
         });
         let start = candidate_starts.fold(onset, u64::min).max(self.earliest_replay_start());
         // A replay can finish a round, but must make any other move as a whole.
-        match series_at(self.session.actions(), start + 1) {
+        match series_at(self.session.commands(), start + 1) {
             Some(series) if series.kind != SeriesKind::Deliveries => series.start(),
             _ => start,
         }

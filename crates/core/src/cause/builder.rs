@@ -47,17 +47,23 @@ fn event_node(trace: &[TraceEvent]) -> Option<ReplicaId> {
 }
 
 /// The input that stands for a step that has only one sentence: the one that sent `sent_hop`, or else, in order of
-/// preference, a failure, the user's action, a decision, and the step's trigger.
+/// preference, a failure, the user's command, a decision, and the step's trigger.
 #[must_use]
 pub fn main_input(trace: &[TraceEvent], sent_hop: Option<Hop>) -> Input {
     let is_command = |event: &TraceEvent| match event.kind {
         TraceEventKind::Command(command) => !matches!(command, Command::RunNow { .. }),
         _ => false,
     };
-    let is_own_action = |input: &Input| input.events.iter().any(is_command);
+    let is_own_command = |input: &Input| input.events.iter().any(is_command);
     let rank = |input: &Input| {
         let is_sender = sent_hop.is_some_and(|hop| sends(&input.events, hop));
-        (is_sender, has_failed(input), is_own_action(input), notes_of(&input.events).next().is_some(), input.is_trigger)
+        (
+            is_sender,
+            has_failed(input),
+            is_own_command(input),
+            notes_of(&input.events).next().is_some(),
+            input.is_trigger,
+        )
     };
     inputs_of(trace).into_iter().max_by_key(rank).unwrap_or_default()
 }
@@ -107,11 +113,11 @@ impl<'a> Builder<'a> {
         input
     }
 
-    /// The user's action at a step. `None` if that step was an ordinary event.
-    pub fn action_at(&self, step: u64) -> Option<Command> {
-        let actions = self.session.actions();
-        // An action stores the position before it, whereas `step` is the position after it.
-        actions.binary_search_by_key(&step, |placed| placed.step + 1).ok().map(|index| actions[index].command)
+    /// The user's command at a step. `None` if that step was an ordinary event.
+    pub fn command_at(&self, step: u64) -> Option<Command> {
+        let commands = self.session.commands();
+        // A command stores the position before it, whereas `step` is the position after it.
+        commands.binary_search_by_key(&step, |placed| placed.step + 1).ok().map(|index| commands[index].command)
     }
 
     /// Adds a link, or raises its weight if it already exists. The unspecific [`Event::Other`] matches any link of its
@@ -220,7 +226,7 @@ impl<'a> Builder<'a> {
     }
 
     /// Whether a step stands for the sending of a message. None does for the initial state, or for an event that an
-    /// action has interrupted.
+    /// command has interrupted.
     fn has_origin(&self, hop: Hop) -> bool {
         hop.sent_step > 0 && interrupted_tasks(self.session, hop.sent_step) == 0
     }

@@ -307,9 +307,9 @@ pub enum Event {
         applied: u64,
         misses: Option<EntryId>,
     },
-    /// The user injected a fault with this many actions.
+    /// The user injected a fault with this many commands.
     Fault {
-        actions: usize,
+        commands: usize,
         kind: FactorKind,
     },
     /// The fault in [`Link::factor`] has ended, as when blocked network links are restored. It is serialised as
@@ -386,7 +386,7 @@ impl Link {
         let event = match () {
             () if step == 0 => Event::Setting { kind },
             () if kind.is_request() => Event::Request { kind },
-            () => Event::Fault { actions: factor.parts.len(), kind },
+            () => Event::Fault { commands: factor.parts.len(), kind },
         };
         let node = nodes.iter().next().filter(|&id| nodes == ReplicaSet::only(id));
         Self { factor: Some(factor.clone()), ..Self::new(step, node, event, weight) }

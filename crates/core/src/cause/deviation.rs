@@ -146,17 +146,16 @@ pub(super) fn first_difference(session: &Session, end_position: u64) -> Option<(
     let mut run = session.base().at_start(session.base().seed);
     run.protocol.clear_changes();
     let mut standard_sim = Session::from_run(run).ok()?.sim().clone();
-    let (mut actions, mut deviation) = (session.actions().iter().peekable(), None);
+    let (mut commands, mut deviation) = (session.commands().iter().peekable(), None);
     session.visit_states(1, end_position, &mut |actual_sim| {
         if deviation.is_some() {
             return;
         }
-        // The standard cluster repeats the user's actions. An action can interrupt an event, after `tasks` of its
+        // The standard cluster repeats the user's commands. A command can interrupt an event, after `tasks` of its
         // tasks.
-        let has_stepped = match actions.next_if(|placed_action| placed_action.step == standard_sim.steps()) {
-            Some(&placed_action) => {
-                (0..placed_action.tasks).all(|_| standard_sim.step_task())
-                    && standard_sim.perform(placed_action).is_ok()
+        let has_stepped = match commands.next_if(|placed| placed.step == standard_sim.steps()) {
+            Some(&placed) => {
+                (0..placed.tasks).all(|_| standard_sim.step_task()) && standard_sim.perform(placed).is_ok()
             }
             None => standard_sim.step(),
         };

@@ -1,7 +1,7 @@
 //! Adds the end of each fault that a [chain of causes](super::Chain) mentions, such as the restart after a crash.
 //! Without it, a crashed node would seem to vote, or a message to cross a partition.
 //!
-//! A fault is a [`Factor`], and each of its actions is a [`Part`] that can end separately. A [`Link`] is one event of
+//! A fault is a [`Factor`], and each of its commands is a [`Part`] that can end separately. A [`Link`] is one event of
 //! the chain, not a network link.
 
 use super::builder::{Builder, ESSENTIAL};
@@ -11,20 +11,20 @@ use super::journal::Change;
 use super::obstacles::possible_causes;
 use crate::sim::{Command, Placed};
 
-/// The lasting faults of a run and its actions, up to the last event of a chain.
+/// The lasting faults of a run and its commands, up to the last event of a chain.
 #[derive(Clone, Debug)]
 pub(super) struct Endings {
     faults: Vec<Factor>,
-    actions: Vec<Placed>,
+    commands: Vec<Placed>,
 }
 
-/// Whether a link describes the action at its position.
-const fn describes_action(chain_link: &Link) -> bool {
+/// Whether a link describes the command at its position.
+const fn describes_command(chain_link: &Link) -> bool {
     matches!(chain_link.event, Event::Fault { .. } | Event::Lost { .. } | Event::Other)
 }
 
 /// Whether a link tells the reader about a part of a fault: by naming the fault, by reporting messages that it stopped,
-/// or by describing its action.
+/// or by describing its command.
 fn mentions(chain_link: &Link, kind: FactorKind, part: &Part) -> bool {
     match (chain_link.event, &chain_link.factor) {
         (_, Some(factor)) => factor.kind == kind && factor.parts.contains(part),
@@ -36,14 +36,14 @@ fn mentions(chain_link: &Link, kind: FactorKind, part: &Part) -> bool {
                 && part.is_active_during(&(since..chain_link.step))
                 && nodes.iter().any(|sender| receivers.iter().any(|receiver| part.affects([sender, receiver])))
         }
-        _ => chain_link.step == part.step && describes_action(chain_link),
+        _ => chain_link.step == part.step && describes_command(chain_link),
     }
 }
 
-/// Whether a link describes the action that began a fault, or the restart after it.
-pub(super) fn mentions_action(chain_link: &Link, fault: &Factor) -> bool {
+/// Whether a link describes the command that began a fault, or the restart after it.
+pub(super) fn mentions_command(chain_link: &Link, fault: &Factor) -> bool {
     let is_restart = fault.kind == FactorKind::Crash && chain_link.step == fault.parts[0].end_step;
-    describes_action(chain_link) && (chain_link.step == fault.step() || is_restart)
+    describes_command(chain_link) && (chain_link.step == fault.step() || is_restart)
 }
 
 /// Adds the end of one part of a fault that covers several network links or nodes. Consecutive repairs share one link
@@ -72,20 +72,14 @@ impl Endings {
             let restart = journal.first_fact(&|fact| {
                 fact.node == stop.node && fact.step > stop.step && matches!(fact.change, Change::Started)
             });
-            let action = Command::Crash { replica: stop.node, keep_unflushed: false };
+            let command = Command::Crash { replica: stop.node, keep_unflushed: false };
             let part =
-                restart.map(|restart| Part { action, step: stop.step, end_step: restart.step, replaced_step: None });
+                restart.map(|restart| Part { command, step: stop.step, end_step: restart.step, replaced_step: None });
             faults.extend(part.map(|part| Factor { kind: FactorKind::Crash, parts: vec![part] }));
         }
         Self {
             faults,
-            actions: builder
-                .session
-                .actions()
-                .iter()
-                .filter(|placed_action| placed_action.step < end_step)
-                .copied()
-                .collect(),
+            commands: builder.session.commands().iter().filter(|placed| placed.step < end_step).copied().collect(),
         }
     }
 
@@ -99,18 +93,18 @@ impl Endings {
             |(factor, part): &(&Factor, Part)| links.iter().any(|chain_link| mentions(chain_link, factor.kind, part));
         let (mut active_parts, mut added_links): (Vec<_>, Vec<Link>) =
             (self.parts().filter(is_shown).collect(), Vec::new());
-        // `active_parts` are the parts that the reader knows of, and must still believe to be in force. Each action
+        // `active_parts` are the parts that the reader knows of, and must still believe to be in force. Each command
         // that ends one of them has to be shown.
-        for placed_action in &self.actions {
-            let (step, action) = (placed_action.step + 1, placed_action.command);
+        for placed in &self.commands {
+            let (step, command) = (placed.step + 1, placed.command);
             let ended_parts: Vec<_> = active_parts.extract_if(.., |(_, part)| part.end_step == step).collect();
             for (&Factor { kind, .. }, part) in ended_parts {
                 // The sentence of a disk stall already says when it expires.
-                if kind == FactorKind::DiskStall && !matches!(action, Command::StallDisk { .. }) {
+                if kind == FactorKind::DiskStall && !matches!(command, Command::StallDisk { .. }) {
                     continue;
                 }
                 let all_links = || links.iter().chain(&added_links);
-                // The action may begin another fault: a new partition replaces the old one, and a crash ends a pause.
+                // The command may begin another fault: a new partition replaces the old one, and a crash ends a pause.
                 let replacement = self.parts().find(|(next_factor, next_part)| {
                     next_part.step == step && [kind, FactorKind::Crash].contains(&next_factor.kind)
                 });
@@ -131,11 +125,11 @@ impl Endings {
                         .filter(|factor_and_part| !active_parts.contains(factor_and_part))
                         .collect();
                     active_parts.extend(new_parts);
-                } else if kind.is_collective() && action != Command::Heal {
+                } else if kind.is_collective() && command != Command::Heal {
                     // Such a fault is undone one network link or node at a time.
                     add_repair(&mut added_links, kind, part);
-                } else if !all_links().any(|chain_link| chain_link.step == step && describes_action(chain_link)) {
-                    added_links.push(Link::new(step, node_of(action), Event::Other, ESSENTIAL));
+                } else if !all_links().any(|chain_link| chain_link.step == step && describes_command(chain_link)) {
+                    added_links.push(Link::new(step, node_of(command), Event::Other, ESSENTIAL));
                 }
             }
         }

@@ -61,7 +61,7 @@ impl<'a> Builder<'a> {
                 .sim_after_fact(fact)
                 .status(fact.node)
                 .is_none_or(|status| status.epoch != entry.term || status.leader.is_some_and(|id| id != fact.node))
-            || self.action_at(fact.step) == Some(Command::NumberEntries)
+            || self.command_at(fact.step) == Some(Command::NumberEntries)
         {
             return None;
         }
@@ -147,7 +147,7 @@ impl<'a> Builder<'a> {
 
     /// Adds the event in which an entry left a node's log.
     pub fn add_loss(&mut self, fact: &Fact, entry: EntryId, weight: u8) {
-        let loss = match (self.action_at(fact.step), fact.message) {
+        let loss = match (self.command_at(fact.step), fact.message) {
             (_, Some(hop)) => Loss::Truncated(hop.from),
             (Some(Command::Restart { is_wiped: true, .. }), _) => Loss::Wiped,
             (Some(Command::RestartFromBackup { .. }), _) => Loss::Backup,

@@ -1,7 +1,7 @@
 //! The possible causes of something that happened in a run.
 //!
 //! A [`Factor`] is a fault (a crash), an operator's request (a leadership transfer) or an unusual setting (a slow
-//! disk). It consists of one or more actions, its [parts](Part). The main suspects are the factors that match a
+//! disk). It consists of one or more commands, its [parts](Part). The main suspects are the factors that match a
 //! [`Clue`]. Each suspect is tested by replaying the run without it.
 
 use crate::moves::is_forced_timeout;
@@ -56,7 +56,7 @@ impl FactorKind {
         matches!(self, Self::Transfer | Self::Resignation | Self::MembershipChange)
     }
 
-    /// Whether an action changes the timing so little that it could at most decide a close race: a clock that is off by
+    /// Whether a command changes the timing so little that it could at most decide a close race: a clock that is off by
     /// less than 10%, or a sync that takes less than 2% of a [high latency](high_latency_us). Clocks always matter with
     /// leases, which depend on their precision.
     pub(super) fn is_negligible(self, run: &Run, command: Command) -> bool {
@@ -67,18 +67,18 @@ impl FactorKind {
         }
     }
 
-    /// Whether simultaneous actions of this kind form one factor, such as blocking several network links at once.
+    /// Whether simultaneous commands of this kind form one factor, such as blocking several network links at once.
     pub(super) const fn is_collective(self) -> bool {
         use FactorKind::{ApplyTime, BlockedLinks, Latency, MessageLoss, SnapshotTime, SyncInterval, SyncTime};
         matches!(self, BlockedLinks | MessageLoss | Latency | SyncTime | ApplyTime | SnapshotTime | SyncInterval)
     }
 }
 
-/// One action of a factor. An initial setting is the equivalent action at position 0.
+/// One command of a factor. An initial setting is the equivalent command at position 0.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Part {
-    pub action: Command,
-    /// The run's position (its number of steps) right after the action.
+    pub command: Command,
+    /// The run's position (its number of steps) right after the command.
     pub step: u64,
     /// The first position at which it is no longer active. `u64::MAX` if it never ends.
     pub(super) end_step: u64,
@@ -94,17 +94,17 @@ impl Part {
 
     /// Whether it disturbs one of two nodes, or the link between them.
     pub(super) fn affects(&self, [first_node, second_node]: [ReplicaId; 2]) -> bool {
-        match (self.action, self.network_link()) {
+        match (self.command, self.network_link()) {
             (Command::Partition { groups }, _) => groups.are_apart(first_node, second_node),
             (_, Some(link)) => link == (first_node, second_node) || link == (second_node, first_node),
-            _ => node_of(self.action).is_none_or(|id| id == first_node || id == second_node),
+            _ => node_of(self.command).is_none_or(|id| id == first_node || id == second_node),
         }
     }
 
-    /// The sender and the receiver, if the action concerns one network link.
+    /// The sender and the receiver, if the command concerns one network link.
     #[must_use]
     pub fn network_link(&self) -> Option<(ReplicaId, ReplicaId)> {
-        match self.action {
+        match self.command {
             Command::SetLink { link, .. } => link,
             Command::SetCut { from, to, .. }
             | Command::Drop { from, to, .. }
@@ -124,7 +124,7 @@ pub struct Factor {
 }
 
 impl Factor {
-    /// The position after its first action.
+    /// The position after its first command.
     #[must_use]
     pub fn step(&self) -> u64 {
         self.parts[0].step
@@ -132,7 +132,7 @@ impl Factor {
 
     #[must_use]
     pub fn nodes(&self) -> ReplicaSet {
-        let nodes = self.parts.iter().filter_map(|part| node_of(part.action));
+        let nodes = self.parts.iter().filter_map(|part| node_of(part.command));
         // Higher ids belong to clients.
         nodes.filter(|id| id.0 < crate::raft::REPLICAS_MAX).collect()
     }
@@ -142,7 +142,7 @@ impl Factor {
     }
 
     pub(super) fn is_negligible(&self, run: &Run) -> bool {
-        self.kind.is_negligible(run, self.parts[0].action)
+        self.kind.is_negligible(run, self.parts[0].command)
     }
 
     /// The position of an earlier fault that this factor overwrote, unless that fault is among `omitted_factors`. A
@@ -164,7 +164,7 @@ impl Factor {
     /// Whether it takes effect at random, which is true of message loss below 100%.
     pub(super) fn is_random(&self) -> bool {
         self.kind == FactorKind::MessageLoss
-            && matches!(self.parts[0].action, Command::SetLink { conditions, .. }
+            && matches!(self.parts[0].command, Command::SetLink { conditions, .. }
                 if conditions.loss_ppm < PPM)
     }
 
@@ -188,7 +188,7 @@ pub(super) struct Clue {
     pub steps: Range<u64>,
 }
 
-/// The node of an action, unless it concerns the whole cluster.
+/// The node of a command, unless it concerns the whole cluster.
 pub(super) const fn node_of(command: Command) -> Option<ReplicaId> {
     use Command::{AddClient, Heal, NumberEntries, Partition, SetLink, SpaceTimers};
     match command {
@@ -209,7 +209,7 @@ pub(super) fn high_latency_us(run: &Run) -> u32 {
     run.protocol.timing().shortest_timeout_ms.saturating_mul(1_000 / 4)
 }
 
-/// The kinds of the factors that an action introduces. Empty for a harmless action, such as a write.
+/// The kinds of the factors that a command introduces. Empty for a harmless command, such as a write.
 pub(super) fn factor_kinds(run: &Run, command: Command) -> Vec<FactorKind> {
     let applicable_kinds = |candidates: &[(FactorKind, bool)]| {
         candidates.iter().filter_map(|&(kind, applies)| applies.then_some(kind)).collect()

@@ -119,7 +119,7 @@ impl Inquiry {
         }
         diagnose(
             session.sim(),
-            Past { now_us: session.playhead_us(), marks: session.marks(), actions: session.actions() },
+            Past { now_us: session.playhead_us(), marks: session.marks(), commands: session.commands() },
         )
     }
 

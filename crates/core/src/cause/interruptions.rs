@@ -5,7 +5,7 @@
 
 use super::builder::Builder;
 use super::chain::{Effect, Link};
-use super::endings::mentions_action;
+use super::endings::mentions_command;
 use super::factor::{Factor, FactorKind};
 use super::replay::{Episode, Replay};
 
@@ -48,7 +48,7 @@ impl InterruptionSearch {
 
     /// Replays about this many events. Once it has finished, returns the necessary interruptions that `links` lack.
     pub fn advance(&mut self, event_count: u64, links: &[Link]) -> Option<Vec<Factor>> {
-        self.untested_factors.retain(|factor| !links.iter().any(|link| mentions_action(link, factor)));
+        self.untested_factors.retain(|factor| !links.iter().any(|link| mentions_command(link, factor)));
         let mut slice_budget = event_count.min(self.event_budget);
         self.event_budget -= slice_budget;
         while self.necessary_factors.len() < INTERRUPTIONS_SHOWN {

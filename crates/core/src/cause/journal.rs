@@ -3,7 +3,7 @@
 //! The run is replayed once. Each change of a node's role, vote, log or commit index becomes a [`Fact`] in the
 //! [`Journal`], and each message that a node handled becomes a [`Hop`].
 //!
-//! A run advances in steps. A step is either an *action* from outside, such as a crash that the user orders, or an
+//! A run advances in steps. A step is either a *command* from outside, such as a crash that the user orders, or an
 //! *event* that the simulator has scheduled, such as a delivery. A *position* counts the steps taken so far, so step 5
 //! leads from position 4 to position 5.
 
@@ -131,7 +131,7 @@ pub(super) struct Journal {
     hops: Vec<(u64, Hop)>,
     /// The leader at its start, with its term.
     pub first_leader: Option<(ReplicaId, u32)>,
-    /// The positions after the actions that a node refused.
+    /// The positions after the commands that a node refused.
     pub refused_steps: Vec<u64>,
     /// One for each position from `start`.
     times_us: Vec<u64>,
@@ -204,7 +204,7 @@ fn is_concession(note: AnyNote, old_term: u32, message: Option<Hop>) -> bool {
         }
 }
 
-/// The inputs of a step with their states. If the step is an action that interrupted an event, those of that event come
+/// The inputs of a step with their states. If the step is a command that interrupted an event, those of that event come
 /// first, since no step's trace has them.
 fn replay_inputs(session: &Session, step: u64, interrupted_tasks: u32) -> Vec<HandledInput> {
     let Some(Replay { start, inputs, .. }) = Replay::past(session, step) else { return Vec::new() };
@@ -212,10 +212,10 @@ fn replay_inputs(session: &Session, step: u64, interrupted_tasks: u32) -> Vec<Ha
     (interrupted_tasks > 0).then(|| start.replay_by_input(&run_tasks)).into_iter().flatten().chain(inputs).collect()
 }
 
-/// How many tasks of an event had run when the action at `step` interrupted it.
+/// How many tasks of an event had run when the command at `step` interrupted it.
 pub(super) fn interrupted_tasks(session: &Session, step: u64) -> u32 {
-    let actions = session.actions();
-    actions.binary_search_by_key(&step, |placed| placed.step + 1).map_or(0, |index| actions[index].tasks)
+    let commands = session.commands();
+    commands.binary_search_by_key(&step, |placed| placed.step + 1).map_or(0, |index| commands[index].tasks)
 }
 
 impl Recorder {
@@ -227,13 +227,13 @@ impl Recorder {
     /// Records the step that `sim` has just taken. The first call only establishes the initial state.
     fn record_step(&mut self, session: &Session, sim: &Sim) {
         let (step, trace) = (sim.steps(), sim.last_step());
-        let is_action = command_of(trace).is_some();
+        let is_command = command_of(trace).is_some();
         let is_first = self.nodes.is_empty();
         self.nodes.resize(sim.replicas().into(), NodeState::default());
         self.journal.times_us.push(sim.now_us());
         // A restart from a backup or with a truncated log can be impossible. That counts as a refusal too.
         let stays_down = |(_, note)| matches!(note, DiskNote::NoBackup | DiskNote::EntryNotInLog { .. });
-        if is_action
+        if is_command
             && (matches!(trace.last().map(|event| event.kind), Some(TraceEventKind::Refused(_)))
                 || disk_notes_of(trace).any(stays_down))
         {
@@ -242,11 +242,11 @@ impl Recorder {
         self.step = step;
         let (inputs, interrupted_tasks) = (inputs_of(trace), interrupted_tasks(session, step));
         if is_first || inputs.len() == 1 && interrupted_tasks == 0 {
-            self.record_input(sim, inputs[0].source, is_first || is_action);
+            self.record_input(sim, inputs[0].source, is_first || is_command);
         } else {
             for input in replay_inputs(session, step, interrupted_tasks).into_iter().map(Rc::new) {
                 self.input = Some(Rc::clone(&input));
-                self.record_input(&input.after, input.source, is_action);
+                self.record_input(&input.after, input.source, is_command);
             }
             self.input = None;
         }

@@ -225,8 +225,8 @@ impl Builder<'_> {
 
     /// What has stopped a message that was dropped at `step`. One that was crossing a new wall is lost to that wall.
     fn loss_by_drop(&self, hop: Hop, step: u64) -> (Obstacle, Hop) {
-        let series = series_at(self.session.actions(), step).filter(|series| series.end() <= self.session.position());
-        let (obstacle, delivered_step) = match series.map(|series| (series.main_action(), series.end())) {
+        let series = series_at(self.session.commands(), step).filter(|series| series.end() <= self.session.position());
+        let (obstacle, delivered_step) = match series.map(|series| (series.main_command(), series.end())) {
             Some((Command::Partition { .. }, end)) => (Obstacle::Partitioned, end),
             Some((Command::SetCut { .. }, end)) => (Obstacle::Blocked, end),
             _ => (Obstacle::Dropped, step),

@@ -1,7 +1,7 @@
 //! Takes a fault or another [factor](super::Factor) out of a replay, to test whether it is a cause.
 //!
-//! If the fault's action still lies ahead, [`harmless_replacement`] neutralises it. If the fault is already active when
-//! the replay starts, [`ending_actions`] ends it, for example by restarting a crashed node.
+//! If the fault's command still lies ahead, [`harmless_replacement`] neutralises it. If the fault is already active when
+//! the replay starts, [`ending_commands`] ends it, for example by restarting a crashed node.
 
 use super::factor::{FactorKind, high_latency_us};
 use crate::scenario::Run;
@@ -22,8 +22,8 @@ fn healthy_conditions(run: &Run, kind: FactorKind, conditions: LinkConditions) -
     LinkConditions { latency_min_us, latency_max_us, ..conditions }
 }
 
-/// The action to perform instead of `command` when its factor of this kind is omitted, or `None` to skip it. Skipping is
-/// not always enough: the action may have replaced an earlier fault of its kind, which must still end.
+/// The command to perform instead of `command` when its factor of this kind is omitted, or `None` to skip it. Skipping is
+/// not always enough: the command may have replaced an earlier fault of its kind, which must still end.
 pub(super) fn harmless_replacement(session: &Session, kind: FactorKind, mut command: Command) -> Option<Command> {
     // An command's `place` is the node or client that it affects.
     let (sim, target_id) = (session.sim(), command.place());
@@ -76,7 +76,7 @@ fn end_on_all_links(session: &Session, kind: FactorKind, faulty_conditions: Link
             conditions
         }
     };
-    // One action sets all links to the repaired conditions. Further actions restore the links that differ.
+    // One command sets all links to the repaired conditions. Further commands restore the links that differ.
     let Some(common_conditions) = links()
         .find(|&(from, to)| severity(sim.link(from, to)) == severity(faulty_conditions))
         .map(repaired_conditions)
@@ -93,8 +93,8 @@ fn end_on_all_links(session: &Session, kind: FactorKind, faulty_conditions: Link
         .collect()
 }
 
-/// The actions that end a factor that an earlier action has introduced.
-pub(super) fn ending_actions(session: &Session, kind: FactorKind, mut command: Command) -> Vec<Command> {
+/// The commands that end a factor that an earlier command has introduced.
+pub(super) fn ending_commands(session: &Session, kind: FactorKind, mut command: Command) -> Vec<Command> {
     let (sim, replica) = (session.sim(), command.place());
     match &mut command {
         Command::Crash { .. } | Command::Shutdown { .. } | Command::FailTask { .. } => {

@@ -49,12 +49,12 @@ impl Episode {
             _ => EXTRA_TIMEOUTS * protocol.longest_timeout_us(),
         };
         let end_us = effect_us + extra_us;
-        let first_later_action = session.actions().iter().find(|action| action.at_us > end_us);
+        let first_later_command = session.commands().iter().find(|placed| placed.at_us > end_us);
         let mut moves =
-            moves_between(session, start_position..first_later_action.map_or(u64::MAX, |action| action.step));
+            moves_between(session, start_position..first_later_command.map_or(u64::MAX, |placed| placed.step));
         // After the effect, faults still end, but no new ones begin.
         moves.retain(|made| {
-            made.start() < end_position || factor_kinds(session.base(), made.series().main_action()).is_empty()
+            made.start() < end_position || factor_kinds(session.base(), made.series().main_command()).is_empty()
         });
         Self {
             effect,
@@ -69,7 +69,7 @@ impl Episode {
     /// The entry that the effect is about, if a move has written it.
     fn entry_written_by(&self, made: &Move) -> Option<EntryId> {
         let (Effect::Wait { entry } | Effect::Loss { entry }) = self.effect else { return None };
-        let Command::Append { key, value, count, .. } = made.actions[0].command else { return None };
+        let Command::Append { key, value, count, .. } = made.commands[0].command else { return None };
         let mut payloads = (0..count).map(|index| Payload::Set { key, value: value.wrapping_add(index.into()) });
         payloads.any(|payload| payload == entry.payload).then_some(entry)
     }
@@ -95,7 +95,7 @@ impl Episode {
             Effect::Violation => !sim.violations().is_empty(),
             Effect::NoQuorum => without_quorum(sim).is_some(),
             Effect::Stall => {
-                has_symptom(sim, Past { now_us: session.playhead_us(), marks, actions: session.actions() })
+                has_symptom(sim, Past { now_us: session.playhead_us(), marks, commands: session.commands() })
             }
             Effect::Wait { entry } => !self.has_entry(sim.committed_log(), entry),
             Effect::Unanswered { node } => {
@@ -151,9 +151,9 @@ impl Replay {
         }
         for factor in &omitted_factors {
             for part in factor.parts.iter().filter(|part| part.is_active_during(&(start_position..start_position))) {
-                repair::ending_actions(&session, factor.kind, part.action)
+                repair::ending_commands(&session, factor.kind, part.command)
                     .into_iter()
-                    .for_each(|action| _ = session.act_without_undo(action));
+                    .for_each(|command| _ = session.act_without_undo(command));
             }
         }
         Self {
@@ -185,12 +185,12 @@ impl Replay {
             self.omitted_factors
                 .iter()
                 .filter(|factor| factor.parts.iter().any(|part| part.step == original.step + 1))
-                .try_fold(original.command, |action, factor| repair::harmless_replacement(session, factor.kind, action))
+                .try_fold(original.command, |placed, factor| repair::harmless_replacement(session, factor.kind, placed))
         });
         self.lacks_relevant_move |=
             self.repetition.failures()[failure_count..].iter().any(|failure| self.may_matter(episode, failure));
         if let Some(entry) = entry {
-            let write = self.session.actions().last().filter(|action| action.step >= start);
+            let write = self.session.commands().last().filter(|placed| placed.step >= start);
             let receiver = write.and_then(|write| self.session.sim().status(write.command.place()));
             *self.is_entry_written.get_or_insert(false) |= receiver.is_some_and(|status| status.epoch == entry.term);
         }
@@ -224,7 +224,7 @@ impl Replay {
             ) => false,
             // Until an entry is committed, even another write can displace it.
             (Effect::Loss { entry }, _) => !episode.has_entry(self.session.sim().committed_log(), entry),
-            _ => !factor_kinds(self.session.base(), failure.action.command).is_empty(),
+            _ => !factor_kinds(self.session.base(), failure.command.command).is_empty(),
         }
     }
 

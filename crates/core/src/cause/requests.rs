@@ -37,7 +37,7 @@ impl Builder<'_> {
             self.add_win(&election, None, ReplicaSet::default(), CONTEXT);
         }
         let request_step =
-            || request.action(self.session).map(|action| action.step + 1).filter(|&step| step <= end_step);
+            || request.command(self.session).map(|placed| placed.step + 1).filter(|&step| step <= end_step);
         let mut start_step = append_step.or_else(request_step).unwrap_or(0).max(election_step);
         if obstacles.single_rpc.is_none() {
             let now_us = if end_step == self.session.position() { self.session.playhead_us() } else { sim.now_us() };
@@ -54,14 +54,14 @@ impl Builder<'_> {
         Some(())
     }
 
-    /// Shows the user's last action of a kind, without claiming that it is a cause.
+    /// Shows the user's last command of a kind, without claiming that it is a cause.
     pub fn add_request(&mut self, kinds: &'static [FactorKind], step: u64) {
         self.circumstances.push(Clue { kinds, nodes: None, steps: step - 1..step });
     }
 
     /// Adds the move with which the user has made a request.
     fn add_move(&mut self, request: OpenRequest) {
-        let Some(step) = request.action(self.session).map(|action| action.step + 1) else { return };
+        let Some(step) = request.command(self.session).map(|placed| placed.step + 1) else { return };
         match request.request {
             Request::Membership { .. } => self.add_request(&[FactorKind::MembershipChange], step),
             Request::Transfer { .. } => self.add_request(&[FactorKind::Transfer], step),
@@ -100,15 +100,15 @@ impl Builder<'_> {
     /// Suspects the last membership change, if the voters before it would still have a majority.
     pub fn suspect_membership_change(&mut self) {
         let (session, sim) = (self.session, self.session.sim());
-        let is_accepted_change = |action: &&Placed| {
-            matches!(action.command, Command::ChangeMembers { .. })
-                && !self.journal.refused_steps.contains(&(action.step + 1))
+        let is_accepted_change = |placed: &&Placed| {
+            matches!(placed.command, Command::ChangeMembers { .. })
+                && !self.journal.refused_steps.contains(&(placed.step + 1))
         };
-        let Some(change) = session.actions().iter().rfind(is_accepted_change) else { return };
+        let Some(change) = session.commands().iter().rfind(is_accepted_change) else { return };
         let old_voters = self.sim_after(change.step).voters();
         let has_old_majority = |id| is_running(sim, id) && old_voters.is_majority(reached_voters(sim, id, old_voters));
         if old_voters != sim.voters() && sim.ids().any(has_old_majority) {
-            self.suspect_last_action(&[FactorKind::MembershipChange], None, session.position());
+            self.suspect_last_command(&[FactorKind::MembershipChange], None, session.position());
         }
     }
 }

@@ -206,10 +206,10 @@ impl Builder<'_> {
             entries.iter().rfind(is_configuration).copied()
         })?;
         let append = self.add_append(entry, ESSENTIAL)?;
-        let request = self.session.actions().iter().rfind(|action| {
-            action.step < append.step
-                && matches!(action.command, Command::ChangeMembers { .. })
-                && !self.journal.refused_steps.contains(&(action.step + 1))
+        let request = self.session.commands().iter().rfind(|placed| {
+            placed.step < append.step
+                && matches!(placed.command, Command::ChangeMembers { .. })
+                && !self.journal.refused_steps.contains(&(placed.step + 1))
         })?;
         self.add_request(&[FactorKind::MembershipChange], request.step + 1);
         if let Some(commit) = self.first_commit(entry.offset).filter(|commit| commit.step <= step) {

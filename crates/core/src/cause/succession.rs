@@ -56,23 +56,17 @@ impl<'a> Builder<'a> {
         })
     }
 
-    /// Records a clue that points to the last accepted action of one of these kinds, up to `step`. With a `node`, only
-    /// actions on that node count.
-    pub fn suspect_last_action(&mut self, suspect_kinds: &'static [FactorKind], node: Option<ReplicaId>, step: u64) {
-        let last_action = self.session.actions().iter().rfind(|placed_action| {
-            placed_action.step < step
-                && node.is_none_or(|id| id == placed_action.command.place())
-                && !self.journal.refused_steps.contains(&(placed_action.step + 1))
-                && factor_kinds(self.session.base(), placed_action.command)
-                    .iter()
-                    .any(|kind| suspect_kinds.contains(kind))
+    /// Records a clue that points to the last accepted command of one of these kinds, up to `step`. With a `node`, only
+    /// commands on that node count.
+    pub fn suspect_last_command(&mut self, suspect_kinds: &'static [FactorKind], node: Option<ReplicaId>, step: u64) {
+        let last_command = self.session.commands().iter().rfind(|placed| {
+            placed.step < step
+                && node.is_none_or(|id| id == placed.command.place())
+                && !self.journal.refused_steps.contains(&(placed.step + 1))
+                && factor_kinds(self.session.base(), placed.command).iter().any(|kind| suspect_kinds.contains(kind))
         });
-        if let Some(placed_action) = last_action {
-            self.add_clue(
-                suspect_kinds,
-                [placed_action.command.place(); 2],
-                placed_action.step..placed_action.step + 1,
-            );
+        if let Some(placed) = last_command {
+            self.add_clue(suspect_kinds, [placed.command.place(); 2], placed.step..placed.step + 1);
         }
     }
 
@@ -90,7 +84,7 @@ impl<'a> Builder<'a> {
             self.add_with_origins(stop_fact.step, ESSENTIAL, 0);
             // A task that the user made fail has nothing to do with the node's data.
             if failure.fault != crate::raft::Fault::TaskFailed {
-                self.suspect_last_action(&[FactorKind::DataLoss], Some(node), stop_fact.step);
+                self.suspect_last_command(&[FactorKind::DataLoss], Some(node), stop_fact.step);
             }
         }
     }
@@ -155,7 +149,7 @@ impl<'a> Builder<'a> {
         self.leader_since.get_or_insert(leadership.start_step);
         let leadership_end = self.leadership_end(leadership).filter(|fact| fact.step <= campaign.step);
         if self.is_transfer(campaign) {
-            return self.suspect_last_action(&[FactorKind::Transfer], None, campaign.step);
+            return self.suspect_last_command(&[FactorKind::Transfer], None, campaign.step);
         }
         let contact = trigger
             .replication_contact
@@ -171,7 +165,7 @@ impl<'a> Builder<'a> {
             .unwrap_or(campaign);
         if timeout_fact.step < campaign.step && self.is_transfer(timeout_fact) {
             self.add_campaign(timeout_fact, ESSENTIAL);
-            return self.suspect_last_action(&[FactorKind::Transfer], None, timeout_fact.step);
+            return self.suspect_last_command(&[FactorKind::Transfer], None, timeout_fact.step);
         }
         let silence_start_step = contact.map_or(last_heard_step, |last_contact| last_contact.sent_step);
         let is_forced = matches!(timeout_fact.change,
@@ -181,7 +175,7 @@ impl<'a> Builder<'a> {
             self.onset = self.onset.min(silence_start_step);
         }
         if is_forced {
-            self.suspect_last_action(&[FactorKind::ForcedTimeout], Some(node), timeout_fact.step);
+            self.suspect_last_command(&[FactorKind::ForcedTimeout], Some(node), timeout_fact.step);
         }
         let has_ended = leadership_end.is_some_and(|fact| fact.step <= timeout_fact.step);
         // A crash in the second half of the wait does not explain the silence that preceded it.
@@ -257,12 +251,12 @@ impl<'a> Builder<'a> {
             match reason_code(note).as_str() {
                 "quorum_lost" => self.add_lost_quorum(leadership, step_down),
                 "removed" => {
-                    self.suspect_last_action(&[FactorKind::MembershipChange], Some(step_down.node), step_down.step);
+                    self.suspect_last_command(&[FactorKind::MembershipChange], Some(step_down.node), step_down.step);
                 }
                 "shutting_down" => {
-                    self.suspect_last_action(&[FactorKind::Shutdown], Some(step_down.node), step_down.step);
+                    self.suspect_last_command(&[FactorKind::Shutdown], Some(step_down.node), step_down.step);
                 }
-                "resign_asked" => self.suspect_last_action(
+                "resign_asked" => self.suspect_last_command(
                     &[FactorKind::Resignation, FactorKind::Transfer],
                     Some(step_down.node),
                     step_down.step,

@@ -212,7 +212,7 @@ impl Evidence {
 
     /// The causes, if any are established.
     pub fn verdict(&self) -> Result<Option<(FactorSet, Claim)>, Trial> {
-        // First check that the effect recurs with nothing omitted. A replay can differ from the run if an action
+        // First check that the effect recurs with nothing omitted. A replay can differ from the run if a command
         // interrupted an event.
         if self.effect_occurs(0, 0)? != Some(true) {
             return Ok(None);

@@ -257,7 +257,7 @@ impl Builder<'_> {
             if let Some(election) = self.election(None, terms[0].max(terms[1]), step) {
                 // Voters ignore the lease of a leader that transfers its leadership.
                 if let Some(campaign) = election.campaign.filter(|campaign| self.is_transfer(campaign)) {
-                    self.suspect_last_action(&[FactorKind::Transfer], None, campaign.step);
+                    self.suspect_last_command(&[FactorKind::Transfer], None, campaign.step);
                     self.add_campaign(campaign, ESSENTIAL);
                 }
                 self.add_win(&election, None, ReplicaSet::default(), CONTEXT);

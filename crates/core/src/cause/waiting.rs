@@ -68,13 +68,13 @@ impl Builder<'_> {
                 nodes.iter().for_each(|id| self.add_clue(&[FactorKind::Clock], [id; 2], end_step..end_step));
             }
             Cause::CancelledTimers(nodes) => {
-                nodes.iter().for_each(|id| self.suspect_last_action(&[FactorKind::CancelledTask], Some(id), end_step));
+                nodes.iter().for_each(|id| self.suspect_last_command(&[FactorKind::CancelledTask], Some(id), end_step));
             }
             Cause::LostDisks(nodes) | Cause::Unrepaired { nodes, .. } => {
-                nodes.iter().for_each(|id| self.suspect_last_action(&[FactorKind::DataLoss], Some(id), end_step));
+                nodes.iter().for_each(|id| self.suspect_last_command(&[FactorKind::DataLoss], Some(id), end_step));
             }
             Cause::RemovedNode(_) | Cause::UnawareVoters(_) => {
-                self.suspect_last_action(&[FactorKind::MembershipChange], None, end_step);
+                self.suspect_last_command(&[FactorKind::MembershipChange], None, end_step);
             }
             // The cluster might tolerate this message loss if all voters took part, so mention why some do not.
             Cause::Loss { .. } => {
@@ -96,7 +96,7 @@ impl Builder<'_> {
             }
             // A node that the configuration lists, but that no longer counts as a voter, has lost its disk.
             for wiped_voter in sim.voters().all().iter().filter(|&id| id.0 < sim.replicas() && !sim.is_voter(id)) {
-                self.suspect_last_action(&[FactorKind::DataLoss], Some(wiped_voter), end_step);
+                self.suspect_last_command(&[FactorKind::DataLoss], Some(wiped_voter), end_step);
             }
             // If not all nodes vote, the reader needs to know which do.
             if sim.ids().any(|id| !sim.voters().contains(id)) {
@@ -106,7 +106,7 @@ impl Builder<'_> {
             // The stall is taken to begin at the last fault, but not before the period that the diagnosis examined.
             let window_us = WINDOW_TIMEOUTS * session.base().protocol.longest_timeout_us();
             let last_fault =
-                session.actions().iter().rfind(|placed| !factor_kinds(session.base(), placed.command).is_empty());
+                session.commands().iter().rfind(|placed| !factor_kinds(session.base(), placed.command).is_empty());
             let window_start = self.journal.position_before_time(session.playhead_us().saturating_sub(window_us));
             // The onset is the last position at which all was well. The replays that test each cause start no later.
             self.onset = self.onset.min(last_fault.map_or(0, |placed| placed.step).max(window_start));

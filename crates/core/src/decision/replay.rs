@@ -10,8 +10,8 @@ use std::cell::Cell;
 /// between them. [`Sim::tasks_into`] counts the tasks of such an unfinished event that have run.
 #[derive(Clone, Copy, Debug)]
 pub(super) enum Event {
-    /// Performs a user's action. [`Placed`] adds its moment in the run: the step, and the number of tasks into it.
-    Action(Placed),
+    /// Performs a user's command. [`Placed`] adds its moment in the run: the step, and the number of tasks into it.
+    Command(Placed),
     /// Runs only this many tasks of the next event.
     Tasks(u32),
     /// Runs the whole next event.
@@ -21,16 +21,16 @@ pub(super) enum Event {
 impl Event {
     /// The event that follows a position.
     pub fn at(session: &Session, position: u64) -> Self {
-        let actions = session.actions();
-        actions
-            .binary_search_by_key(&position, |action| action.step)
-            .map_or(Self::Next, |index| Self::Action(actions[index]))
+        let commands = session.commands();
+        commands
+            .binary_search_by_key(&position, |placed| placed.step)
+            .map_or(Self::Next, |index| Self::Command(commands[index]))
     }
 
-    /// If this is an action that interrupted an event, runs the tasks that preceded it.
+    /// If this is a command that interrupted an event, runs the tasks that preceded it.
     fn catch_up(self, sim: &mut Sim) {
-        if let Self::Action(action) = self {
-            for _ in sim.tasks_into()..action.tasks {
+        if let Self::Command(placed) = self {
+            for _ in sim.tasks_into()..placed.tasks {
                 sim.step_task();
             }
         }
@@ -40,7 +40,7 @@ impl Event {
     pub fn run(self, sim: &mut Sim) -> bool {
         self.catch_up(sim);
         match self {
-            Self::Action(action) => sim.perform(action).is_ok(),
+            Self::Command(placed) => sim.perform(placed).is_ok(),
             Self::Tasks(count) => (0..count).all(|_| sim.step_task()),
             Self::Next => sim.step(),
         }
@@ -58,7 +58,7 @@ impl Event {
 /// One event, divided by input.
 #[derive(Debug)]
 pub struct Replay {
-    /// Unlike [`before`](Self::before), this precedes the tasks that an action has interrupted.
+    /// Unlike [`before`](Self::before), this precedes the tasks that a command has interrupted.
     pub start: Sim,
     /// There is at least one.
     pub inputs: Vec<HandledInput>,
@@ -73,9 +73,9 @@ impl Replay {
     /// What a pending event would do now. `None` if it cannot run.
     pub fn of_pending_event(session: &Session, event: EventName) -> Option<Self> {
         let before = session.sim().clone();
-        let command = Placed::manual(before.steps(), session.playhead_us(), Command::RunNow { event });
-        let action = Placed { tasks: before.tasks_into(), ..command };
-        Self::of(before, Event::Action(action))
+        let placed = Placed::manual(before.steps(), session.playhead_us(), Command::RunNow { event });
+        let placed = Placed { tasks: before.tasks_into(), ..placed };
+        Self::of(before, Event::Command(placed))
     }
 
     /// Replays the event with this number, counted from 1, or the part of it that has run.
@@ -107,8 +107,8 @@ impl Replay {
         self.inputs.iter().flat_map(|input| input.checks.clone()).collect()
     }
 
-    /// The user's action, if the event is one.
-    pub const fn action(&self) -> Option<Command> {
-        if let Event::Action(action) = self.event { Some(action.command) } else { None }
+    /// The user's command, if the event is one.
+    pub const fn command(&self) -> Option<Command> {
+        if let Event::Command(placed) = self.event { Some(placed.command) } else { None }
     }
 }

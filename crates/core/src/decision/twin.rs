@@ -5,7 +5,7 @@
 //! longer fit the twin, it starts again from the node's own state.
 //!
 //! A run can have millions of events, so its older part is repeated in blocks, and the session keeps the result. A
-//! block is skipped if the twin equals the node, and neither an action nor a change of its role is near.
+//! block is skipped if the twin equals the node, and neither a command nor a change of its role is near.
 
 use super::replay::Event;
 use crate::raft::{Log, Replica, ReplicaId, RoleKind, Status};
@@ -103,8 +103,8 @@ fn after_blocks(session: &Session, key: TwinKey, block_count: u64) -> Option<Nod
     let known_twin = session.twins.get(key).filter(is_on_the_way);
     let (next_block, mut state) = known_twin.map_or((first_block, None), |twin| (twin.blocks.end, twin.state));
     if next_block < block_count {
-        let action_blocks = session.actions().iter().map(|action| action.step / BLOCK_EVENTS);
-        let eventful: BTreeSet<u64> = action_blocks.chain(role_blocks).flat_map(|block| [block, block + 1]).collect();
+        let command_blocks = session.commands().iter().map(|placed| placed.step / BLOCK_EVENTS);
+        let eventful: BTreeSet<u64> = command_blocks.chain(role_blocks).flat_map(|block| [block, block + 1]).collect();
         for block in next_block..block_count {
             if state.is_some() || eventful.contains(&block) {
                 state = follow(session, key, block * BLOCK_EVENTS..(block + 1) * BLOCK_EVENTS, state)

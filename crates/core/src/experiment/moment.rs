@@ -16,7 +16,7 @@ use crate::sim::{Command, EventName, Placed, Stream, scale};
 pub(super) struct Moment {
     /// The state, from which a trial without messages in flight is built.
     table: Table,
-    /// The actions that restore what a table does not hold: the [extensions](crate::sim::Extensions), such as disk
+    /// The commands that restore what a table does not hold: the [extensions](crate::sim::Extensions), such as disk
     /// speeds.
     extension_changes: Vec<Command>,
     /// If messages are kept: the run up to the moment, and the nodes that get new timers.
@@ -26,16 +26,16 @@ pub(super) struct Moment {
 /// The nodes whose running election timers the user has set or moved.
 fn nodes_with_fixed_timers(session: &Session) -> ReplicaSet {
     let has_fixed_timer = |&id: &ReplicaId| {
-        let last_timer_action = session.actions().iter().rfind(|placed_action| match placed_action.command {
+        let last_timer_command = session.commands().iter().rfind(|placed| match placed.command {
             Command::SetTimeout { replica, .. } | Command::PushBack { event: EventName::Timer { replica, .. }, .. } => {
                 replica == id
             }
             command => matches!(command, Command::SpaceTimers { .. }),
         });
         // A run that was built from a table edits the roles right after setting the timers, so look after those edits.
-        let is_edit = |placed_action: &&Placed| matches!(placed_action.command, Command::Edit { .. });
-        let Some(&Placed { step, at_us, .. }) = last_timer_action else { return false };
-        let last_edit = session.actions().iter().filter(is_edit).rfind(|placed_action| placed_action.at_us == at_us);
+        let is_edit = |placed: &&Placed| matches!(placed.command, Command::Edit { .. });
+        let Some(&Placed { step, at_us, .. }) = last_timer_command else { return false };
+        let last_edit = session.commands().iter().filter(is_edit).rfind(|placed| placed.at_us == at_us);
         let set_at_step = last_edit.map_or(step, |edit| edit.step.max(step));
         // `campaign` identifies the node's pending election timer, which must still be the one that the user set.
         let timer = session.after_step(set_at_step + 1).and_then(|sim| sim.campaign(id));
@@ -74,12 +74,12 @@ impl Moment {
 
     /// The run from which one trial starts: the captured state, with the settings and the seed of `trial_run`.
     pub fn trial_start(&self, trial_run: &Run, setting: &Setting) -> Result<Run, InputError> {
-        let extension_changes = self.extension_changes.iter().map(|&action| match action {
+        let extension_changes = self.extension_changes.iter().map(|&command| match command {
             Command::SetDurations { replica, mut durations } if setting.sync_ms.is_some() => {
                 durations.sync_us = trial_run.extensions.disk.durations.sync_us;
                 Command::SetDurations { replica, durations }
             }
-            action => action,
+            command => command,
         });
         if let Some((original_run, nodes_with_new_timers)) = &self.original {
             return continuation(original_run, *nodes_with_new_timers, trial_run, setting);
@@ -88,16 +88,16 @@ impl Moment {
         table.set_settings(trial_run);
         let message = "a run with this setting cannot start from the current moment";
         let mut run = evaluate(&table).run.ok_or_else(|| InputError::new(Code::CannotBeDone, "protocol", message))?;
-        for action in extension_changes {
-            run.commands.push(Placed::manual(run.position, run.playhead_us, action));
-            // Each action is one more step, so the recorded hash of the final state no longer applies.
+        for command in extension_changes {
+            run.commands.push(Placed::manual(run.position, run.playhead_us, command));
+            // Each command is one more step, so the recorded hash of the final state no longer applies.
             (run.position, run.digest) = (run.position + 1, None);
         }
         Ok(run)
     }
 }
 
-/// Continues the original run with a new random seed. The setting may change only values that an action can change.
+/// Continues the original run with a new random seed. The setting may change only values that a command can change.
 fn continuation(
     run: &Run,
     nodes_with_new_timers: ReplicaSet,
@@ -110,16 +110,16 @@ fn continuation(
         return Err(InputError::new(Code::Contradiction, "protocol", message));
     }
     let mut session = Session::from_run(run.clone())?;
-    let mut actions = Vec::new();
+    let mut commands = Vec::new();
     if setting.latency_ms.is_some() || setting.loss_percent.is_some() {
-        actions.push(Command::SetLink { link: None, conditions: trial_run.links });
+        commands.push(Command::SetLink { link: None, conditions: trial_run.links });
     }
     for replica in session.sim().ids().filter(|_| setting.sync_ms.is_some()) {
         let mut durations = session.sim().disk_settings(replica).durations;
         durations.sync_us = trial_run.extensions.disk.durations.sync_us;
-        actions.push(Command::SetDurations { replica, durations });
+        commands.push(Command::SetDurations { replica, durations });
     }
-    actions.push(Command::Reseed { seed: u32::try_from(trial_run.seed % (1 << 32)).unwrap_or(0) });
+    commands.push(Command::Reseed { seed: u32::try_from(trial_run.seed % (1 << 32)).unwrap_or(0) });
     let [timeout_min_us, timeout_max_us] = Preset::CurrentMoment
         .defaults_for(run)
         .election_timeout_ms
@@ -128,14 +128,14 @@ fn continuation(
     // Random streams are keyed by network link. No node has these ids, so this stream is independent of the run's.
     let mut random = Stream::of_link(trial_run.seed, ReplicaId(31), ReplicaId(30));
     for replica in nodes_with_new_timers.iter() {
-        actions.push(Command::SetTimeout {
+        commands.push(Command::SetTimeout {
             replica,
             after_us: timeout_min_us + scale(random.draw(), timeout_max_us - timeout_min_us),
         });
     }
-    for action in actions {
+    for command in commands {
         // A leader or a node that is down has no timer to set.
-        let _ = session.act_without_undo(action);
+        let _ = session.act_without_undo(command);
     }
     Ok(session.run())
 }

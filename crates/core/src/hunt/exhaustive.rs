@@ -184,7 +184,7 @@ fn transition_commands(command: Command) -> impl Iterator<Item = Command> {
 fn apply_transition(sim: &mut Sim, command: Command) -> Option<Vec<Placed>> {
     let mut applied_commands = Vec::new();
     for command in transition_commands(command) {
-        // The command is recorded as a user's action at the current step and at time 0, where the clock stays.
+        // The command is recorded as a user's command at the current step and at time 0, where the clock stays.
         let placed_command = Placed::manual(sim.steps(), 0, command);
         sim.perform(placed_command).ok()?;
         applied_commands.push(placed_command);

@@ -15,4 +15,4 @@ pub use exhaustive::{Bounds, ExhaustiveSearch};
 pub use random::RandomRun;
 pub use replay::{FoundRun, SearchFinding};
 pub use search::{RandomSearch, SearchCriteria};
-pub use shrink::{RunShrinker, without_action};
+pub use shrink::{RunShrinker, without_command};

@@ -37,8 +37,8 @@ pub struct RandomRun {
     /// The settings with which the run started.
     run: Run,
     sim: Sim,
-    /// The actions so far, each with its step and time, from which the run can be replayed.
-    actions: Vec<Placed>,
+    /// The commands so far, each with its step and time, from which the run can be replayed.
+    commands: Vec<Placed>,
     random: Stream,
     /// Whether disks may be lost.
     may_wipe_disks: bool,
@@ -69,7 +69,7 @@ impl RandomRun {
         let mut random_run = Self {
             run,
             sim,
-            actions: Vec::new(),
+            commands: Vec::new(),
             random,
             may_wipe_disks,
             has_leases,
@@ -94,10 +94,10 @@ impl RandomRun {
         self.sim.steps()
     }
 
-    /// The run with its actions so far, at the current position.
+    /// The run with its commands so far, at the current position.
     #[must_use]
     pub fn run(&self) -> Run {
-        Run { commands: self.actions.clone(), position: self.sim.steps(), ..self.run.clone() }
+        Run { commands: self.commands.clone(), position: self.sim.steps(), ..self.run.clone() }
     }
 
     /// The current state of the cluster, including the trace of the last step.
@@ -128,8 +128,8 @@ impl RandomRun {
         }
         if self.random_below(if is_faulty_phase { self.fault_interval_events } else { CALM_INTERVAL_EVENTS }) == 0 {
             if is_faulty_phase && self.has_slow_disks() && self.random_below(4) == 0 {
-                let action = self.draw_disk_fault();
-                self.try_perform(action);
+                let command = self.draw_disk_fault();
+                self.try_perform(command);
             }
             let command = if is_faulty_phase { self.draw_fault() } else { self.draw_change() };
             self.try_perform(command);
@@ -310,12 +310,12 @@ impl RandomRun {
         }
     }
 
-    /// Performs and records an action. Returns false if it is impossible in the current state.
+    /// Performs and records a command. Returns false if it is impossible in the current state.
     fn try_perform(&mut self, command: Command) -> bool {
-        let placed_action = Placed::manual(self.sim.steps(), self.sim.now_us(), command);
-        let was_performed = self.sim.perform(placed_action).is_ok();
+        let placed = Placed::manual(self.sim.steps(), self.sim.now_us(), command);
+        let was_performed = self.sim.perform(placed).is_ok();
         if was_performed {
-            self.actions.push(placed_action);
+            self.commands.push(placed);
         }
         was_performed
     }

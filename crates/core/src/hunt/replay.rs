@@ -1,4 +1,4 @@
-//! Replays a run with modified actions, to check whether it still reproduces a violation or a condition.
+//! Replays a run with modified commands, to check whether it still reproduces a violation or a condition.
 
 use crate::executor::NEVER;
 use crate::scenario::{Run, validate_command};
@@ -33,8 +33,8 @@ impl FoundRun {
     pub fn here(session: &Session) -> Option<Self> {
         let violation = session.sim().violations().first()?;
         let mut run = session.run();
-        run.commands.retain(|placed_action| placed_action.step < violation.step);
-        // Actions that are scheduled for later are not needed.
+        run.commands.retain(|placed| placed.step < violation.step);
+        // Commands that are scheduled for later are not needed.
         run.plans.clear();
         Some(Self {
             finding: SearchFinding::Violation(violation.property),
@@ -43,13 +43,13 @@ impl FoundRun {
     }
 }
 
-/// An action that is tied to a time instead of a step, so that it keeps its timing when other actions are removed.
-/// Several events can be due at `at_us`, and the action is performed after `events_at_instant` of them.
+/// A command that is tied to a time instead of a step, so that it keeps its timing when other commands are removed.
+/// Several events can be due at `at_us`, and the command is performed after `events_at_instant` of them.
 #[derive(Clone, Copy, Debug)]
-pub struct TimedAction {
+pub struct TimedCommand {
     pub at_us: u64,
     pub events_at_instant: u32,
-    pub action: Command,
+    pub command: Command,
 }
 
 /// A replay in progress, with the number of events that have happened at the current time.
@@ -59,7 +59,7 @@ pub struct Player {
 }
 
 impl Player {
-    /// Starts a replay without the run's actions. Returns `None` if the settings are invalid.
+    /// Starts a replay without the run's commands. Returns `None` if the settings are invalid.
     pub fn new(run: &Run) -> Option<Self> {
         Some(Self { sim: Session::from_run(run.at_start(run.seed)).ok()?.sim().clone(), events_at_instant: 0 })
     }
@@ -71,31 +71,29 @@ impl Player {
         has_stepped
     }
 
-    /// Whether an action comes before the next event: its time is earlier, or it is now and enough events of this
+    /// Whether a command comes before the next event: its time is earlier, or it is now and enough events of this
     /// instant have run.
-    fn is_time_for(&self, timed_action: &TimedAction) -> bool {
+    fn is_time_for(&self, timed: &TimedCommand) -> bool {
         let now_us = self.sim.now_us();
-        timed_action.at_us < now_us.max(self.sim.next_due_us())
-            || timed_action.at_us == now_us && timed_action.events_at_instant <= self.events_at_instant
+        timed.at_us < now_us.max(self.sim.next_due_us())
+            || timed.at_us == now_us && timed.events_at_instant <= self.events_at_instant
     }
 
-    /// Performs the next action if it is due, or else runs the next event. An impossible action is skipped. Returns
-    /// false if no action or event remains.
+    /// Performs the next command if it is due, or else runs the next event. An impossible command is skipped. Returns
+    /// false if no command or event remains.
     pub fn perform_or_step<'a>(
         &mut self,
         replica_count: u8,
-        actions: &mut std::iter::Peekable<impl Iterator<Item = &'a TimedAction>>,
-        performed_actions: &mut Vec<Placed>,
+        commands: &mut std::iter::Peekable<impl Iterator<Item = &'a TimedCommand>>,
+        performed_commands: &mut Vec<Placed>,
     ) -> bool {
-        let Some(timed_action) = actions.next_if(|timed_action| self.is_time_for(timed_action)) else {
+        let Some(timed) = commands.next_if(|timed| self.is_time_for(timed)) else {
             return self.sim.next_due_us() < NEVER && self.step();
         };
-        let placed_action =
-            Placed::manual(self.sim.steps(), timed_action.at_us.max(self.sim.now_us()), timed_action.action);
-        // The action may name a node that has been removed. The empty string would only label the error.
-        if validate_command("", &timed_action.action, replica_count).is_ok() && self.sim.perform(placed_action).is_ok()
-        {
-            performed_actions.push(placed_action);
+        let placed = Placed::manual(self.sim.steps(), timed.at_us.max(self.sim.now_us()), timed.command);
+        // The command may name a node that has been removed. The empty string would only label the error.
+        if validate_command("", &timed.command, replica_count).is_ok() && self.sim.perform(placed).is_ok() {
+            performed_commands.push(placed);
         }
         true
     }
@@ -109,52 +107,48 @@ pub fn run_until_condition(run: &Run, condition: Condition) -> Option<FoundRun> 
         if session.holds(condition, 0) {
             let position = session.position();
             let mut run = run.clone();
-            run.commands.retain(|placed_action| placed_action.step < position);
+            run.commands.retain(|placed| placed.step < position);
             return Some(FoundRun { finding: SearchFinding::Holds(condition), run: Run { position, ..run } });
         }
     }
     None
 }
 
-/// The actions of a run, with their times.
-pub fn timed_actions(run: &Run) -> Vec<TimedAction> {
+/// The commands of a run, with their times.
+pub fn timed_commands(run: &Run) -> Vec<TimedCommand> {
     let mut player = Player::new(run).expect("the run can be opened");
-    let perform_and_time = |placed_action: &Placed| {
-        while player.sim.steps() < placed_action.step && player.step() {}
-        player.sim.perform(*placed_action).expect("it was possible then");
-        TimedAction {
-            at_us: placed_action.at_us,
-            events_at_instant: player.events_at_instant,
-            action: placed_action.command,
-        }
+    let perform_and_time = |placed: &Placed| {
+        while player.sim.steps() < placed.step && player.step() {}
+        player.sim.perform(*placed).expect("it was possible then");
+        TimedCommand { at_us: placed.at_us, events_at_instant: player.events_at_instant, command: placed.command }
     };
     run.commands.iter().map(perform_and_time).collect()
 }
 
-/// Replays `actions` at their times for at most `events_max` events. Returns the resulting run if it reproduces
+/// Replays `commands` at their times for at most `events_max` events. Returns the resulting run if it reproduces
 /// `finding`.
-pub fn play(run: &Run, actions: &[TimedAction], finding: SearchFinding, events_max: u64) -> Option<FoundRun> {
+pub fn play(run: &Run, commands: &[TimedCommand], finding: SearchFinding, events_max: u64) -> Option<FoundRun> {
     let mut player = Player::new(run)?;
-    let (mut actions, mut commands) = (actions.iter().peekable(), Vec::new());
+    let (mut commands, mut performed) = (commands.iter().peekable(), Vec::new());
     let is_violated = |sim: &Sim| match finding {
         SearchFinding::Violation(property) => sim.violations().iter().any(|violation| violation.property == property),
         SearchFinding::Holds(_) => false,
     };
     while player.sim.steps() < events_max
         && !is_violated(&player.sim)
-        && player.perform_or_step(run.replicas, &mut actions, &mut commands)
+        && player.perform_or_step(run.replicas, &mut commands, &mut performed)
     {}
-    let run = Run { commands, position: player.sim.steps(), ..run.at_start(run.seed) };
+    let run = Run { commands: performed, position: player.sim.steps(), ..run.at_start(run.seed) };
     match finding {
         SearchFinding::Violation(_) => is_violated(&player.sim).then_some(FoundRun { finding, run }),
         SearchFinding::Holds(condition) => run_until_condition(&run, condition),
     }
 }
 
-/// Whether the result depends on a rule change, that is, the same actions do not reproduce it under the unchanged
+/// Whether the result depends on a rule change, that is, the same commands do not reproduce it under the unchanged
 /// protocol.
 pub fn depends_on_rule_change(found_run: &FoundRun) -> bool {
     let mut run = found_run.run.clone();
     run.protocol.clear_changes();
-    play(&run, &timed_actions(&found_run.run), found_run.finding, found_run.run.position).is_none()
+    play(&run, &timed_commands(&found_run.run), found_run.finding, found_run.run.position).is_none()
 }

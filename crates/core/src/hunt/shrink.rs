@@ -1,10 +1,10 @@
-//! Shrinks a run while preserving its violation or condition: fewer actions, fewer nodes, a more reliable network and
+//! Shrinks a run while preserving its violation or condition: fewer commands, fewer nodes, a more reliable network and
 //! shorter waits.
 //!
-//! Each simplification is tested by a replay, and is kept if the result is still reproduced. Actions keep their times
-//! until no more of them can be removed. An action that has become impossible is skipped.
+//! Each simplification is tested by a replay, and is kept if the result is still reproduced. Commands keep their times
+//! until no more of them can be removed. A command that has become impossible is skipped.
 
-use super::replay::{FoundRun, Player, TimedAction, depends_on_rule_change, play, timed_actions};
+use super::replay::{FoundRun, Player, TimedCommand, depends_on_rule_change, play, timed_commands};
 use crate::scenario::Run;
 use crate::sim::{Durations, Extensions, LinkConditions};
 
@@ -12,7 +12,7 @@ use crate::sim::{Durations, Extensions, LinkConditions};
 const LENGTH_FACTOR_MAX: u64 = 2;
 /// How many other seeds are tried.
 const SEED_ATTEMPTS: u64 = 30;
-/// The smallest amount by which actions are moved, in microseconds.
+/// The smallest amount by which commands are moved, in microseconds.
 const SHIFT_MIN_US: u64 = 1_000;
 
 /// The next simplification to try.
@@ -24,19 +24,19 @@ enum ShrinkStep {
     ResetExtensions,
     /// Remove one node.
     RemoveNode,
-    /// Remove `block_size` actions, starting at the index `from`.
+    /// Remove `block_size` commands, starting at the index `from`.
     RemoveActions { from: usize, block_size: usize },
-    /// Move an action and all later ones earlier by `by_us`.
-    MoveEarlier { action_index: usize, by_us: u64 },
+    /// Move a command and all later ones earlier by `by_us`.
+    MoveEarlier { command_index: usize, by_us: u64 },
     /// Try `seeds_left` more seeds, and keep one that reproduces the result in fewer events.
     TrySeeds { seeds_left: u64 },
 }
 
-/// An incremental shrinker. When it has finished, no single action can be removed.
+/// An incremental shrinker. When it has finished, no single command can be removed.
 #[derive(Debug)]
 pub struct RunShrinker {
     smallest: FoundRun,
-    actions: Vec<TimedAction>,
+    commands: Vec<TimedCommand>,
     next_step: Option<ShrinkStep>,
     /// The maximum length of a replay, in events.
     events_max: u64,
@@ -51,12 +51,12 @@ impl RunShrinker {
     /// If the run of `found_run` cannot be opened.
     #[must_use]
     pub fn of(found_run: FoundRun) -> Self {
-        let actions = timed_actions(&found_run.run);
+        let commands = timed_commands(&found_run.run);
         let events_max = found_run.run.position * LENGTH_FACTOR_MAX + 100;
         let needs_rule_change = depends_on_rule_change(&found_run);
         Self {
             smallest: found_run,
-            actions,
+            commands,
             next_step: Some(ShrinkStep::ResetLinks),
             events_max,
             has_changed: false,
@@ -73,14 +73,14 @@ impl RunShrinker {
     /// Tries one simplification. Returns false if none is left.
     pub fn step(&mut self) -> bool {
         let Some(next_step) = self.next_step else { return false };
-        let half_of_actions = self.actions.len().div_ceil(2);
-        let start_removing = ShrinkStep::RemoveActions { from: 0, block_size: half_of_actions };
+        let half_of_commands = self.commands.len().div_ceil(2);
+        let start_removing = ShrinkStep::RemoveActions { from: 0, block_size: half_of_commands };
         self.next_step = match next_step {
             ShrinkStep::ResetLinks => {
                 let run = &self.smallest.run;
                 let links = LinkConditions::default();
                 if run.links != links {
-                    self.try_candidate(Run { links, ..run.clone() }, self.actions.clone());
+                    self.try_candidate(Run { links, ..run.clone() }, self.commands.clone());
                 }
                 Some(ShrinkStep::ResetExtensions)
             }
@@ -93,7 +93,7 @@ impl RunShrinker {
                     .filter(|extensions| *extensions != run.extensions);
                 // Stops at the first one that is accepted.
                 let _ = simpler_extensions
-                    .any(|extensions| self.try_candidate(Run { extensions, ..run.clone() }, self.actions.clone()));
+                    .any(|extensions| self.try_candidate(Run { extensions, ..run.clone() }, self.commands.clone()));
                 Some(ShrinkStep::RemoveNode)
             }
             // Quorum sizes mean something else in a smaller cluster.
@@ -103,7 +103,7 @@ impl RunShrinker {
                 run.replicas -= 1;
                 run.names.truncate(run.replicas.into());
                 run.starts.truncate(run.replicas.into());
-                let is_accepted = run.replicas > 0 && self.try_candidate(run, self.actions.clone());
+                let is_accepted = run.replicas > 0 && self.try_candidate(run, self.commands.clone());
                 Some(if is_accepted { next_step } else { start_removing })
             }
             // All block sizes have been tried. A success may have enabled other simplifications, so the pass starts
@@ -112,27 +112,27 @@ impl RunShrinker {
                 Some(ShrinkStep::ResetLinks)
             }
             ShrinkStep::RemoveActions { block_size: 0, .. } => Some(self.largest_shift(0)),
-            // The end of the actions is reached, so blocks of half the size are next.
-            ShrinkStep::RemoveActions { from, block_size } if from >= self.actions.len() => {
-                Some(ShrinkStep::RemoveActions { from: 0, block_size: block_size.min(half_of_actions) / 2 })
+            // The end of the commands is reached, so blocks of half the size are next.
+            ShrinkStep::RemoveActions { from, block_size } if from >= self.commands.len() => {
+                Some(ShrinkStep::RemoveActions { from: 0, block_size: block_size.min(half_of_commands) / 2 })
             }
             ShrinkStep::RemoveActions { from, block_size } => {
-                let mut remaining_actions = self.actions.clone();
-                remaining_actions.drain(from..(from + block_size).min(remaining_actions.len()));
-                let is_accepted = self.try_candidate(self.smallest.run.clone(), remaining_actions);
+                let mut remaining_commands = self.commands.clone();
+                remaining_commands.drain(from..(from + block_size).min(remaining_commands.len()));
+                let is_accepted = self.try_candidate(self.smallest.run.clone(), remaining_commands);
                 Some(ShrinkStep::RemoveActions { from: if is_accepted { from } else { from + block_size }, block_size })
             }
-            ShrinkStep::MoveEarlier { action_index, by_us } if by_us < SHIFT_MIN_US => {
-                Some(self.largest_shift(action_index + 1))
+            ShrinkStep::MoveEarlier { command_index, by_us } if by_us < SHIFT_MIN_US => {
+                Some(self.largest_shift(command_index + 1))
             }
-            ShrinkStep::MoveEarlier { action_index, by_us } => {
-                let mut shifted_actions = self.actions.clone();
-                shifted_actions[action_index..].iter_mut().for_each(|action| action.at_us -= by_us);
-                let is_accepted = self.try_candidate(self.smallest.run.clone(), shifted_actions);
+            ShrinkStep::MoveEarlier { command_index, by_us } => {
+                let mut shifted_commands = self.commands.clone();
+                shifted_commands[command_index..].iter_mut().for_each(|placed| placed.at_us -= by_us);
+                let is_accepted = self.try_candidate(self.smallest.run.clone(), shifted_commands);
                 Some(if is_accepted {
-                    self.largest_shift(action_index + 1)
+                    self.largest_shift(command_index + 1)
                 } else {
-                    ShrinkStep::MoveEarlier { action_index, by_us: by_us / 2 }
+                    ShrinkStep::MoveEarlier { command_index, by_us: by_us / 2 }
                 })
             }
             ShrinkStep::TrySeeds { seeds_left: 0 } => self.has_changed.then_some(ShrinkStep::ResetLinks),
@@ -141,7 +141,7 @@ impl RunShrinker {
                 // For this one replay, the limit admits only a shorter run.
                 let events_max = std::mem::replace(&mut self.events_max, run.position - 1);
                 let is_accepted =
-                    self.try_candidate(Run { seed: run.seed.wrapping_add(seeds_left), ..run }, self.actions.clone());
+                    self.try_candidate(Run { seed: run.seed.wrapping_add(seeds_left), ..run }, self.commands.clone());
                 self.events_max = events_max;
                 Some(if is_accepted { start_removing } else { ShrinkStep::TrySeeds { seeds_left: seeds_left - 1 } })
             }
@@ -149,24 +149,24 @@ impl RunShrinker {
         true
     }
 
-    /// The attempt to move an action to the time of its predecessor. After the last action, other seeds are tried.
-    fn largest_shift(&self, action_index: usize) -> ShrinkStep {
-        let Some(&TimedAction { at_us, .. }) = self.actions.get(action_index) else {
+    /// The attempt to move a command to the time of its predecessor. After the last command, other seeds are tried.
+    fn largest_shift(&self, command_index: usize) -> ShrinkStep {
+        let Some(&TimedCommand { at_us, .. }) = self.commands.get(command_index) else {
             return ShrinkStep::TrySeeds { seeds_left: SEED_ATTEMPTS };
         };
-        let previous_us = action_index.checked_sub(1).map_or(0, |previous_index| self.actions[previous_index].at_us);
-        ShrinkStep::MoveEarlier { action_index, by_us: at_us - previous_us }
+        let previous_us = command_index.checked_sub(1).map_or(0, |previous_index| self.commands[previous_index].at_us);
+        ShrinkStep::MoveEarlier { command_index, by_us: at_us - previous_us }
     }
 
     /// Replays a candidate, and accepts it as the smallest run if it reproduces the result.
-    fn try_candidate(&mut self, run: Run, actions: Vec<TimedAction>) -> bool {
-        let found_run = play(&run, &actions, self.smallest.finding, self.events_max);
+    fn try_candidate(&mut self, run: Run, commands: Vec<TimedCommand>) -> bool {
+        let found_run = play(&run, &commands, self.smallest.finding, self.events_max);
         let Some(found_run) =
             found_run.filter(|found_run| !self.needs_rule_change || depends_on_rule_change(found_run))
         else {
             return false;
         };
-        (self.smallest, self.actions, self.has_changed) = (found_run, actions, true);
+        (self.smallest, self.commands, self.has_changed) = (found_run, commands, true);
         true
     }
 }
@@ -184,27 +184,27 @@ impl FoundRun {
     }
 }
 
-/// The same run without the action at index `action_index`, played up to the same time.
+/// The same run without the command at index `command_index`, played up to the same time.
 ///
 /// # Panics
 /// If the run cannot be opened.
 #[must_use]
-pub fn without_action(run: &Run, action_index: usize) -> Run {
+pub fn without_command(run: &Run, command_index: usize) -> Run {
     // The original run is played only to find the time at which it ends.
     let mut original_player = Player::new(run).expect("the run can be opened");
-    let mut actions = timed_actions(run);
-    let mut original_actions = actions.iter().peekable();
+    let mut commands = timed_commands(run);
+    let mut original_commands = commands.iter().peekable();
     while original_player.sim.steps() < run.position
-        && original_player.perform_or_step(run.replicas, &mut original_actions, &mut Vec::new())
+        && original_player.perform_or_step(run.replicas, &mut original_commands, &mut Vec::new())
     {}
     let end_us = original_player.sim.now_us();
-    actions.remove(action_index);
-    let (mut player, mut commands) = (Player::new(run).expect("the run can be opened"), Vec::new());
-    let mut actions = actions.iter().peekable();
-    while player.sim.next_due_us() <= end_us || actions.peek().is_some() {
-        if !player.perform_or_step(run.replicas, &mut actions, &mut commands) {
+    commands.remove(command_index);
+    let (mut player, mut performed) = (Player::new(run).expect("the run can be opened"), Vec::new());
+    let mut commands = commands.iter().peekable();
+    while player.sim.next_due_us() <= end_us || commands.peek().is_some() {
+        if !player.perform_or_step(run.replicas, &mut commands, &mut performed) {
             break;
         }
     }
-    Run { commands, position: player.sim.steps(), ..run.at_start(run.seed) }
+    Run { commands: performed, position: player.sim.steps(), ..run.at_start(run.seed) }
 }

@@ -85,7 +85,7 @@ fn check_length(text: &str, limit: usize) -> Option<StepError> {
 }
 
 impl Step {
-    /// A step at the current moment of a run. Later actions are not included.
+    /// A step at the current moment of a run. Later commands are not included.
     #[must_use]
     pub fn at(session: &Session) -> Self {
         Self { link: Run { chapters: Vec::new(), ..session.detached().run() }.to_link(), ..Self::default() }

@@ -1,4 +1,4 @@
-//! Derives the moves of a run from its actions, and from the state of the cluster before each of them.
+//! Derives the moves of a run from its commands, and from the state of the cluster before each of them.
 
 use super::round::{Waves, wave};
 use super::series::{Series, SeriesKind, is_directly_followed};
@@ -8,9 +8,9 @@ use crate::session::Session;
 use crate::sim::{Command, Placed, Plan, Sim};
 use std::ops::Range;
 
-/// How many events before an action are replayed, to count those at its instant. Longer stretches without an action are
+/// How many events before a command are replayed, to count those at its instant. Longer stretches without a command are
 /// passed over.
-const EVENTS_BEFORE_ACTION: u64 = 1_000;
+const EVENTS_BEFORE_COMMAND: u64 = 1_000;
 
 /// What a move means in a run that goes differently.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -20,7 +20,7 @@ pub enum MoveKind {
     /// The user interrupted a round after this many waves.
     Waves(u32),
     DropAll,
-    /// A partition or blocked links. A script or a scheduled action may have let the crossing messages arrive.
+    /// A partition or blocked links. A script or a scheduled command may have let the crossing messages arrive.
     Wall {
         drops_all_crossing: bool,
     },
@@ -28,7 +28,7 @@ pub enum MoveKind {
     Write {
         ends_linger: bool,
     },
-    /// The actions mean what they say.
+    /// The commands mean what they say.
     Literal,
 }
 
@@ -36,7 +36,7 @@ pub enum MoveKind {
 pub struct Move {
     pub kind: MoveKind,
     /// What it did in the original run. Never empty.
-    pub actions: Vec<Placed>,
+    pub commands: Vec<Placed>,
     /// How many events ran at its instant, after the previous move.
     pub(super) preceding_event_count: u32,
 }
@@ -45,14 +45,14 @@ pub(super) fn is_leader(sim: &Sim, node: ReplicaId) -> bool {
     sim.replica(node).is_some() && sim.status(node).is_some_and(|status| status.role == RoleKind::Leader)
 }
 
-/// The number of deliveries with which `actions` begin, if they are exactly the next wave.
-pub fn recorded_wave_length(sim: &Sim, actions: &[Placed]) -> Option<usize> {
+/// The number of deliveries with which `commands` begin, if they are exactly the next wave.
+pub fn recorded_wave_length(sim: &Sim, commands: &[Placed]) -> Option<usize> {
     let wave = wave(sim);
-    let recorded = actions.get(..wave.len())?.chunk_by(is_directly_followed).next()?;
-    recorded.iter().map(|action| action.command).eq(wave).then_some(recorded.len())
+    let recorded = commands.get(..wave.len())?.chunk_by(is_directly_followed).next()?;
+    recorded.iter().map(|placed| placed.command).eq(wave).then_some(recorded.len())
 }
 
-/// The first move in a series of deliveries, and its number of actions.
+/// The first move in a series of deliveries, and its number of commands.
 fn first_delivery_move(sim: &Sim, deliveries: &[Placed]) -> (MoveKind, usize) {
     if deliveries[0].tasks > 0 || recorded_wave_length(sim, deliveries).is_none() {
         return (MoveKind::Literal, 1);
@@ -72,15 +72,15 @@ fn first_delivery_move(sim: &Sim, deliveries: &[Placed]) -> (MoveKind, usize) {
     (MoveKind::Waves(waves.delivered_count()), length)
 }
 
-/// The first move in a series, and its number of actions.
+/// The first move in a series, and its number of commands.
 fn first_move(sim: &Sim, family: Family, series: Series<'_>) -> (MoveKind, usize) {
-    let length = series.actions.len();
-    let is_by_hand = !series.actions[0].is_planned;
-    let kind = match (series.kind, series.main_action()) {
-        (SeriesKind::Deliveries, _) => return first_delivery_move(sim, series.actions),
+    let length = series.commands.len();
+    let is_by_hand = !series.commands[0].is_planned;
+    let kind = match (series.kind, series.main_command()) {
+        (SeriesKind::Deliveries, _) => return first_delivery_move(sim, series.commands),
         (SeriesKind::Drops, _) if length == sim.flights().count() => MoveKind::DropAll,
         (SeriesKind::Wall, _) => {
-            let walls: Vec<_> = series.chosen_actions().iter().map(|action| action.command).collect();
+            let walls: Vec<_> = series.chosen_commands().iter().map(|placed| placed.command).collect();
             let crossing_count = drops_at_wall(sim, series.at_us(), &walls).len();
             MoveKind::Wall { drops_all_crossing: is_by_hand && crossing_count + walls.len() == length }
         }
@@ -101,11 +101,11 @@ pub fn moves_between(session: &Session, positions: Range<u64>) -> Vec<Move> {
 
 /// Passes each of these moves to `visitor`, with the cluster just before it.
 pub(super) fn visit_moves(session: &Session, positions: Range<u64>, visitor: &mut dyn FnMut(&Sim, Move)) {
-    let index_of = |position| session.actions().partition_point(|action| action.step < position);
-    let actions = &session.actions()[index_of(positions.start)..index_of(positions.end.max(positions.start))];
-    for mut remaining in actions.chunk_by(|action, next| next.step - action.step <= EVENTS_BEFORE_ACTION) {
+    let index_of = |position| session.commands().partition_point(|placed| placed.step < position);
+    let commands = &session.commands()[index_of(positions.start)..index_of(positions.end.max(positions.start))];
+    for mut remaining in commands.chunk_by(|placed, next| next.step - placed.step <= EVENTS_BEFORE_COMMAND) {
         let last_position = remaining[remaining.len() - 1].step;
-        let mut previous_end = remaining[0].step.saturating_sub(EVENTS_BEFORE_ACTION).max(positions.start);
+        let mut previous_end = remaining[0].step.saturating_sub(EVENTS_BEFORE_COMMAND).max(positions.start);
         let mut event_count = 0;
         session.visit_states(previous_end, last_position, &mut |sim| {
             let Some(next) = remaining.first() else { return };
@@ -115,7 +115,7 @@ pub(super) fn visit_moves(session: &Session, positions: Range<u64>, visitor: &mu
             {
                 let (kind, length) = first_move(sim, session.base().protocol.family(), series);
                 let preceding_event_count = std::mem::take(&mut event_count);
-                visitor(sim, Move { kind, actions: remaining[..length].to_vec(), preceding_event_count });
+                visitor(sim, Move { kind, commands: remaining[..length].to_vec(), preceding_event_count });
                 previous_end = next.step + length as u64;
                 remaining = &remaining[length..];
             }
@@ -124,31 +124,31 @@ pub(super) fn visit_moves(session: &Session, positions: Range<u64>, visitor: &mu
 }
 
 impl Move {
-    /// An action that is still waiting for its time. It comes after `position`.
+    /// A command that is still waiting for its time. It comes after `position`.
     pub(super) fn scheduled(plan: Plan, position: u64) -> Self {
         let is_write = matches!(plan.command, Command::Append { .. });
         Self {
             kind: if is_write { MoveKind::Write { ends_linger: false } } else { MoveKind::Literal },
-            actions: vec![Placed { is_planned: true, ..Placed::manual(position, plan.at_us, plan.command) }],
+            commands: vec![Placed { is_planned: true, ..Placed::manual(position, plan.at_us, plan.command) }],
             preceding_event_count: 0,
         }
     }
 
     pub fn series(&self) -> Series<'_> {
-        Series::first_of(&self.actions).expect("a move has an action")
+        Series::first_of(&self.commands).expect("a move has an action")
     }
 
     /// The position before it in the original run.
     pub fn start(&self) -> u64 {
-        self.actions[0].step
+        self.commands[0].step
     }
 
     /// The position after it in the original run.
     pub fn end(&self) -> u64 {
-        self.start() + self.actions.len() as u64
+        self.start() + self.commands.len() as u64
     }
 
     pub fn at_us(&self) -> u64 {
-        self.actions[0].at_us
+        self.commands[0].at_us
     }
 }

@@ -33,8 +33,8 @@ pub enum DeviationKind {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Deviation {
-    /// The action that names the move in the original run.
-    pub action: Placed,
+    /// The command that names the move in the original run.
+    pub command: Placed,
     pub kind: DeviationKind,
     /// The moment of the original run at which it shows.
     pub position: u64,

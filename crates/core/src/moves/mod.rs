@@ -1,10 +1,10 @@
 //! A *move* is what one press of a button did to a run, such as a timeout, a write, a partition or a round of
-//! deliveries. A run stores only the resulting actions, so its moves are derived from those.
+//! deliveries. A run stores only the resulting commands, so its moves are derived from those.
 //!
 //! | File | Job |
 //! |---|---|
-//! | `round`, `side_effects` | Turn a press into actions |
-//! | `series` | Groups the actions again, without replaying the run |
+//! | `round`, `side_effects` | Turn a press into commands |
+//! | `series` | Groups the commands again, without replaying the run |
 //! | `derive` | Looks at the cluster before each series, to tell what the user meant |
 //! | `perform` | Makes one move in a run that has gone differently |
 //! | `pause` | Runs the events between two such moves |
@@ -13,7 +13,7 @@
 //! | `deviation` | Says which moves such a rerun has made differently |
 //! | `results`, `peculiarity` | Set the results of two runs side by side, and find what only one has recorded |
 //!
-//! Different presses can leave the same actions. Delivering every message singly, in the order in which they are due,
+//! Different presses can leave the same commands. Delivering every message singly, in the order in which they are due,
 //! counts as a round, and dropping only messages that the next partition would have dropped counts as part of it.
 
 mod derive;

@@ -22,7 +22,7 @@ pub enum Peculiarity {
 }
 
 fn refused_pre_vote(session: &Session) -> Option<Peculiarity> {
-    let timeout = session.past_actions().iter().rfind(|action| is_forced_timeout(action.command))?;
+    let timeout = session.past_commands().iter().rfind(|placed| is_forced_timeout(placed.command))?;
     let (node, end) = (timeout.command.place(), session.position().min(timeout.step + PRE_VOTE_EVENTS_MAX));
     let was_refused =
         session.milestones(timeout.step + 1..=end).iter().find_map(|reached| match reached.milestone {

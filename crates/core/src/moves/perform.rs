@@ -62,7 +62,7 @@ fn nearest_leader(sim: &Sim, node: ReplicaId) -> Option<ReplicaId> {
     leaders.max_by_key(|&id| (id == node, !sim.groups().are_apart(id, node), sim.status(id).map(|status| status.epoch)))
 }
 
-/// Performs an action, unless the cluster already is as the action would leave it.
+/// Performs a command, unless the cluster already is as the command would leave it.
 pub(super) fn perform(session: &mut Session, command: Command) -> Result<(), Hindrance> {
     use CommandError::{IsDown, IsNotHeld, IsNotPaused, IsUp, NothingToHeal};
     match (session.act_without_undo(command), command) {
@@ -74,12 +74,12 @@ pub(super) fn perform(session: &mut Session, command: Command) -> Result<(), Hin
     }
 }
 
-/// The actions of a move that the user chose. Only these are repeated, because the others depend on the run.
-pub(super) fn chosen_actions(original: &Move) -> &[Placed] {
+/// The commands of a move that the user chose. Only these are repeated, because the others depend on the run.
+pub(super) fn chosen_commands(original: &Move) -> &[Placed] {
     match original.kind {
-        MoveKind::Round | MoveKind::Waves(_) | MoveKind::DropAll => &original.actions[..1],
-        MoveKind::Wall { .. } | MoveKind::Write { .. } => original.series().chosen_actions(),
-        MoveKind::Literal => &original.actions,
+        MoveKind::Round | MoveKind::Waves(_) | MoveKind::DropAll => &original.commands[..1],
+        MoveKind::Wall { .. } | MoveKind::Write { .. } => original.series().chosen_commands(),
+        MoveKind::Literal => &original.commands,
     }
 }
 
@@ -89,7 +89,7 @@ pub(super) fn drop_crossing_messages(session: &mut Session, original: &Move, wal
         MoveKind::Wall { .. } if walls.is_empty() => return,
         MoveKind::Wall { drops_all_crossing: true } => drops_at_wall(session.sim(), session.playhead_us(), walls),
         MoveKind::Wall { .. } => {
-            original.actions.iter().map(|action| action.command).filter(|&action| is_drop(action)).collect()
+            original.commands.iter().map(|placed| placed.command).filter(|&placed| is_drop(placed)).collect()
         }
         _ => return,
     };
@@ -99,7 +99,7 @@ pub(super) fn drop_crossing_messages(session: &mut Session, original: &Move, wal
     }
 }
 
-/// What one of a move's [chosen actions](chosen_actions) amounts to at the playhead.
+/// What one of a move's [chosen commands](chosen_commands) amounts to at the playhead.
 pub(super) fn adapt(session: &Session, kind: MoveKind, command: Command) -> Result<Vec<Command>, Hindrance> {
     let (sim, now_us) = (session.sim(), session.playhead_us());
     Ok(match (kind, command) {

@@ -3,19 +3,19 @@
 
 use super::derive::Move;
 use super::pause::{Pause, Place};
-use super::perform::{Hindrance, adapt, chosen_actions, drop_crossing_messages, perform};
+use super::perform::{Hindrance, adapt, chosen_commands, drop_crossing_messages, perform};
 use crate::session::Session;
 use crate::sim::{Command, Placed};
 use std::sync::Arc;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct FailedMove {
-    /// The action of the original run.
-    pub action: Placed,
+    /// The command of the original run.
+    pub command: Placed,
     pub hindrance: Hindrance,
 }
 
-/// Gives the action to perform in place of an original one, or `None` to leave it out.
+/// Gives the command to perform in place of an original one, or `None` to leave it out.
 type Substitution<'a> = &'a dyn Fn(&Session, Placed) -> Option<Command>;
 
 /// How far a session has come in repeating some moves. That session must be at its end whenever it is passed in.
@@ -51,15 +51,15 @@ impl Repetition {
     /// Makes the next move at the playhead.
     pub fn make_next_move(&mut self, session: &mut Session, substitute: Substitution<'_>) {
         let Some(next) = self.moves.get(self.made_count) else { return };
-        let originals = chosen_actions(next);
-        let walls: Vec<_> = originals.iter().filter_map(|&action| substitute(session, action)).collect();
+        let originals = chosen_commands(next);
+        let walls: Vec<_> = originals.iter().filter_map(|&command| substitute(session, command)).collect();
         drop_crossing_messages(session, next, &walls);
         for &original in originals {
-            let Some(action) = substitute(session, original) else { continue };
-            let result = adapt(session, next.kind, action)
-                .and_then(|actions| actions.into_iter().try_for_each(|action| perform(session, action)));
+            let Some(command) = substitute(session, original) else { continue };
+            let result = adapt(session, next.kind, command)
+                .and_then(|commands| commands.into_iter().try_for_each(|command| perform(session, command)));
             if let Err(hindrance) = result {
-                self.failures.push(FailedMove { action: original, hindrance });
+                self.failures.push(FailedMove { command: original, hindrance });
             }
         }
         self.made_count += 1;

@@ -11,7 +11,7 @@
 use super::derive::{MoveKind, is_leader};
 use super::deviation::{Deviation, DeviationKind, Failure, is_refusal_for_leader};
 use super::pause::{Pause, Place};
-use super::perform::{Hindrance, adapt, chosen_actions, drop_crossing_messages, perform};
+use super::perform::{Hindrance, adapt, chosen_commands, drop_crossing_messages, perform};
 use super::round::{WAVES_MAX, deliveries};
 use super::series::{is_forced_timeout, starts_something};
 use super::side_effects::catch_up;
@@ -73,7 +73,7 @@ const fn is_lasting_request(command: Command) -> bool {
     matches!(command, Command::ChangeMembers { .. } | Command::Transfer { .. })
 }
 
-/// The refusal of the read that an action has just made.
+/// The refusal of the read that a command has just made.
 fn read_refusal(sim: &Sim, command: Command) -> Option<Failure> {
     let Command::Ask { request: StateMachineRequest::Read { .. }, .. } = command else { return None };
     let read = sim.reads().last()?;
@@ -121,7 +121,7 @@ impl Rerun {
     }
 
     /// Adds the turns for the results that the original has reached by playing on. Returns false if the turns taken so
-    /// far no longer fit, as when scheduled actions have become one move. The rerun must then begin again.
+    /// far no longer fit, as when scheduled commands have become one move. The rerun must then begin again.
     pub fn extend(&mut self, original: &Session) -> bool {
         let Some(new_marks) = original.marks().get(self.examined_mark_count..).filter(|marks| !marks.is_empty()) else {
             return true;
@@ -134,7 +134,7 @@ impl Rerun {
             return true;
         }
         let turns = turns_of(original);
-        let outline = |turn: &Turn| (turn.at_us, turn.as_move().map(|made| made.actions.len()));
+        let outline = |turn: &Turn| (turn.at_us, turn.as_move().map(|made| made.commands.len()));
         let taken_count = self.taken_turns.len();
         let fits = turns.iter().take(taken_count).map(outline).eq(self.turns[..taken_count].iter().map(outline));
         (self.original, self.turns) = (Rc::new(original.clone()), turns.into());
@@ -152,11 +152,11 @@ impl Rerun {
         self.deviations.iter().take_while(is_past).last().copied()
     }
 
-    /// The actions that have not had their turn, at the times of the rerun.
-    pub fn remaining_actions(&self) -> impl Iterator<Item = Plan> {
+    /// The commands that have not had their turn, at the times of the rerun.
+    pub fn remaining_commands(&self) -> impl Iterator<Item = Plan> {
         let moves = self.turns[self.taken_turns.len()..].iter().filter_map(Turn::as_move);
-        let actions = moves.flat_map(|later| &later.actions);
-        actions.map(|action| Plan { at_us: action.at_us.saturating_add(self.delay_us), command: action.command })
+        let commands = moves.flat_map(|later| &later.commands);
+        commands.map(|placed| Plan { at_us: placed.at_us.saturating_add(self.delay_us), command: placed.command })
     }
 
     /// How many turns have begun at a moment of the original.
@@ -219,9 +219,9 @@ impl Rerun {
     }
 
     /// Records a deviation at the present moment. `position` is that of the original.
-    fn record(&mut self, session: &Session, action: Placed, position: u64, kind: DeviationKind) {
+    fn record(&mut self, session: &Session, command: Placed, position: u64, kind: DeviationKind) {
         let at_us = session.playhead_us().saturating_sub(self.delay_us);
-        self.deviations.push(Deviation { action, kind, position, at_us });
+        self.deviations.push(Deviation { command, kind, position, at_us });
     }
 
     /// Runs the events up to and including the original's time `end_us`, but none that comes after the next move.
@@ -244,8 +244,11 @@ impl Rerun {
     /// Whether a node has refused a request in the original too.
     fn was_refused(&self, request: Placed) -> bool {
         let searched_count = if is_lasting_request(request.command) { LATE_REFUSAL_EVENTS_MAX } else { 1 };
-        let next_request =
-            self.original.actions().iter().find(|later| later.step > request.step && is_lasting_request(later.command));
+        let next_request = self
+            .original
+            .commands()
+            .iter()
+            .find(|later| later.step > request.step && is_lasting_request(later.command));
         let end = (request.step + searched_count).min(next_request.map_or(self.original.length(), |next| next.step));
         let mut has_refusal = false;
         self.original
@@ -257,7 +260,7 @@ impl Rerun {
                 .is_some_and(|sim| read_refusal(&sim, request.command).is_some())
     }
 
-    /// Notices refusals in the last step. `request` is the user's action that has made that step, if there is one.
+    /// Notices refusals in the last step. `request` is the user's command that has made that step, if there is one.
     fn examine_last_step(&mut self, session: &Session, request: Option<Placed>) {
         let trace = session.last_step();
         self.was_vote_refused |= is_refusal_for_leader(trace);
@@ -274,12 +277,12 @@ impl Rerun {
     fn act_all(
         &mut self,
         session: &mut Session,
-        actions: Vec<Command>,
+        commands: Vec<Command>,
         request: Option<Placed>,
     ) -> Result<(), Hindrance> {
-        for action in actions {
+        for command in commands {
             let start = session.position();
-            perform(session, action)?;
+            perform(session, command)?;
             if session.position() > start {
                 self.examine_last_step(session, request);
             }
@@ -370,11 +373,11 @@ impl Rerun {
 
     fn make_move(&mut self, session: &mut Session, intended: &IntendedMove, event_budget: &mut u64) {
         let original = &intended.original;
-        let actions = chosen_actions(original);
-        drop_crossing_messages(session, original, &Vec::from_iter(actions.iter().map(|action| action.command)));
-        for &action in actions {
-            if let Err(failure) = self.repeat_action(session, intended, action, event_budget) {
-                self.record(session, action, action.step + 1, DeviationKind::Failed(failure));
+        let commands = chosen_commands(original);
+        drop_crossing_messages(session, original, &Vec::from_iter(commands.iter().map(|placed| placed.command)));
+        for &placed in commands {
+            if let Err(failure) = self.repeat_command(session, intended, placed, event_budget) {
+                self.record(session, placed, placed.step + 1, DeviationKind::Failed(failure));
             }
         }
         self.pause = Pause::START;
@@ -405,16 +408,16 @@ impl Rerun {
         Ok(winner)
     }
 
-    fn repeat_action(
+    fn repeat_command(
         &mut self,
         session: &mut Session,
         intended: &IntendedMove,
         original: Placed,
         event_budget: &mut u64,
     ) -> Result<(), Failure> {
-        let mut action = original.command;
+        let mut command = original.command;
         let rejected = |error| Err(Failure::Hindered(Hindrance::Rejected(error)));
-        match action {
+        match command {
             // The tasks of one run have no counterparts in another.
             Command::FailTask { .. } | Command::Cancel { .. } | Command::RunNow { event: EventName::Task { .. } } => {
                 return rejected(CommandError::NoSuchEvent);
@@ -427,28 +430,28 @@ impl Rerun {
         }
         if intended.is_for_leader {
             let leader = self.leader_for(session, original, event_budget)?;
-            action = readdressed(action, leader).unwrap_or(action);
+            command = readdressed(command, leader).unwrap_or(command);
         }
         if let Some(node) = intended.joining_node.filter(|_| session.base().protocol.family() != Family::Classic) {
-            catch_up(session, action.place(), node).map_err(|_| Failure::Hindered(Hindrance::RunIsFull))?;
+            catch_up(session, command.place(), node).map_err(|_| Failure::Hindered(Hindrance::RunIsFull))?;
         }
-        if is_forced_timeout(action) {
+        if is_forced_timeout(command) {
             self.was_vote_refused = false;
         }
-        if let Command::Transfer { replica, .. } = action
+        if let Command::Transfer { replica, .. } = command
             && session.base().protocol.has_resignation()
             && is_leader(session.sim(), replica)
         {
-            action = Command::Resign { replica };
+            command = Command::Resign { replica };
             self.record(session, original, original.step + 1, DeviationKind::Resigned(replica));
         }
         let kind = intended.original.kind;
         let is_request =
-            matches!(kind, MoveKind::Write { .. }) || kind == MoveKind::Literal && starts_something(action);
-        let actions = adapt(session, kind, action).map_err(Failure::Hindered)?;
-        if is_lasting_request(action) {
+            matches!(kind, MoveKind::Write { .. }) || kind == MoveKind::Literal && starts_something(command);
+        let commands = adapt(session, kind, command).map_err(Failure::Hindered)?;
+        if is_lasting_request(command) {
             self.lasting_request = Some(original);
         }
-        self.act_all(session, actions, is_request.then_some(original)).map_err(Failure::Hindered)
+        self.act_all(session, commands, is_request.then_some(original)).map_err(Failure::Hindered)
     }
 }

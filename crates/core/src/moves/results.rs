@@ -92,14 +92,14 @@ fn trigger(session: &Session, win: Mark, earlier_marks: &[Mark]) -> Trigger {
     });
     let candidacy_step = roles.next().map_or(win.step, |(_, step)| step);
     let pre_vote_step = roles.next().filter(|&(role, _)| role == RoleKind::Prospective).map(|(_, step)| step);
-    let actions = session.past_actions();
-    let earlier_actions = &actions[..actions.partition_point(|action| action.step < win.step)];
+    let commands = session.past_commands();
+    let earlier_commands = &commands[..commands.partition_point(|placed| placed.step < win.step)];
     let start_step = pre_vote_step.unwrap_or(candidacy_step);
-    let mut campaign_actions = earlier_actions.iter().rev().take_while(|action| action.step + 1 >= start_step);
-    if campaign_actions.any(|action| is_forced_timeout(action.command) && action.command.place() == win.replica) {
+    let mut campaign_commands = earlier_commands.iter().rev().take_while(|placed| placed.step + 1 >= start_step);
+    if campaign_commands.any(|placed| is_forced_timeout(placed.command) && placed.command.place() == win.replica) {
         return Trigger::Forced;
     }
-    let transfer = earlier_actions.iter().rfind(|action| matches!(action.command, Command::Transfer { .. }));
+    let transfer = earlier_commands.iter().rfind(|placed| matches!(placed.command, Command::Transfer { .. }));
     if transfer.is_some_and(|&transfer| win_after(session, transfer) == Some(win)) {
         Trigger::Transfer
     } else {
@@ -131,25 +131,25 @@ fn leaders(session: &Session) -> Vec<Dated> {
     results
 }
 
-/// The end of the committed log when an action was made.
-fn committed_end_before(session: &Session, action: Placed) -> u64 {
-    let marks = &session.marks()[..session.marks().partition_point(|mark| mark.step <= action.step)];
+/// The end of the committed log when a command was made.
+fn committed_end_before(session: &Session, placed: Placed) -> u64 {
+    let marks = &session.marks()[..session.marks().partition_point(|mark| mark.step <= placed.step)];
     let end_of = |mark: &Mark| if let MarkKind::Committed { end } = mark.kind { Some(end) } else { None };
     marks.iter().rev().find_map(end_of).unwrap_or(0)
 }
 
-fn was_refused(session: &Session, action: Placed) -> bool {
-    session.milestones_at(action.step + 1).iter().any(|milestone| matches!(milestone, Milestone::Refused { .. }))
+fn was_refused(session: &Session, placed: Placed) -> bool {
+    session.milestones_at(placed.step + 1).iter().any(|milestone| matches!(milestone, Milestone::Refused { .. }))
 }
 
 /// `None` if the write may be among the entries that the committed log no longer has.
-fn uncommitted_write(session: &Session, action: Placed, write: Payload) -> Option<Cell> {
-    let (sim, node) = (session.sim(), action.command.place());
-    let first_offset = committed_end_before(session, action);
+fn uncommitted_write(session: &Session, placed: Placed, write: Payload) -> Option<Cell> {
+    let (sim, node) = (session.sim(), placed.command.place());
+    let first_offset = committed_end_before(session, placed);
     if first_offset < sim.committed_log().start().end_offset {
         return None;
     }
-    let Command::Append { .. } = action.command else { return Some(Cell::Waiting) };
+    let Command::Append { .. } = placed.command else { return Some(Cell::Waiting) };
     if doomed_writes(sim).iter().any(|doomed| doomed.entry.payload == write) {
         return Some(Cell::Doomed);
     }
@@ -157,12 +157,12 @@ fn uncommitted_write(session: &Session, action: Placed, write: Payload) -> Optio
         .ids()
         .filter_map(|id| stored_log(sim, id))
         .any(|log| (0..log.end_offset()).rev().map_while(|offset| log.get(offset)).any(|entry| entry.payload == write));
-    if !is_stored && was_refused(session, action) {
+    if !is_stored && was_refused(session, placed) {
         return Some(Cell::Refused);
     }
     // The write can also be in a queue, in a KRaft leader's batch, or only in a message.
     let has_kept_its_role = !session.past_marks().iter().any(|mark| {
-        mark.step > action.step
+        mark.step > placed.step
             && mark.replica == node
             && matches!(mark.kind, MarkKind::Became { .. } | MarkKind::Stopped)
     });
@@ -176,10 +176,10 @@ fn uncommitted_write(session: &Session, action: Placed, write: Payload) -> Optio
 
 fn writes(session: &Session) -> Vec<Dated> {
     let (sim, log) = (session.sim(), session.sim().committed_log());
-    // The last action of each write, and how often that write is committed.
+    // The last command of each write, and how often that write is committed.
     let mut writes: BTreeMap<(u16, u64), (Placed, usize)> = BTreeMap::new();
-    for &action in session.past_actions() {
-        writes.extend(written_by(sim, action.command).map(|write| (write, (action, 0))));
+    for &placed in session.past_commands() {
+        writes.extend(written_by(sim, placed.command).map(|write| (write, (placed, 0))));
     }
     for entry in (0..log.end_offset()).rev().map_while(|offset| log.get(offset)) {
         if let Payload::Set { key, value } = entry.payload
@@ -188,19 +188,19 @@ fn writes(session: &Session) -> Vec<Dated> {
             *count += 1;
         }
     }
-    let dated = |((key, value), (action, count)): ((u16, u64), (Placed, usize))| {
+    let dated = |((key, value), (placed, count)): ((u16, u64), (Placed, usize))| {
         let cell = match count {
-            0 => uncommitted_write(session, action, Payload::Set { key, value })?,
+            0 => uncommitted_write(session, placed, Payload::Set { key, value })?,
             count => Cell::Committed { count },
         };
-        Some((action.step + 1, Subject::Write { key, value }, cell))
+        Some((placed.step + 1, Subject::Write { key, value }, cell))
     };
     writes.into_iter().filter_map(dated).collect()
 }
 
 /// `None` if the cluster no longer remembers the read.
-fn read(session: &Session, action: Placed) -> Option<Cell> {
-    let ticket = session.after_step(action.step + 1)?.reads().last()?.ticket;
+fn read(session: &Session, placed: Placed) -> Option<Cell> {
+    let ticket = session.after_step(placed.step + 1)?.reads().last()?.ticket;
     let read = session.sim().reads().iter().find(|read| read.ticket == ticket)?;
     Some(match read.response {
         Some(ClientResponse::Done { value, .. }) => Cell::Answered { key: read.key, value },
@@ -210,17 +210,17 @@ fn read(session: &Session, action: Placed) -> Option<Cell> {
     })
 }
 
-fn read_actions(session: &Session) -> impl Iterator<Item = Placed> {
-    let actions = session.past_actions().iter().copied();
-    actions.filter(|action| matches!(action.command, Command::Ask { request: StateMachineRequest::Read { .. }, .. }))
+fn read_commands(session: &Session) -> impl Iterator<Item = Placed> {
+    let commands = session.past_commands().iter().copied();
+    commands.filter(|placed| matches!(placed.command, Command::Ask { request: StateMachineRequest::Read { .. }, .. }))
 }
 
 fn reads(session: &Session) -> Vec<Dated> {
-    let actions: Vec<_> = read_actions(session).enumerate().collect();
-    let latest_actions = actions[actions.len().saturating_sub(READS_MAX)..].iter();
+    let commands: Vec<_> = read_commands(session).enumerate().collect();
+    let latest_commands = commands[commands.len().saturating_sub(READS_MAX)..].iter();
     let dated =
-        |&(number, action): &(usize, Placed)| Some((action.step + 1, Subject::Read(number), read(session, action)?));
-    latest_actions.filter_map(dated).collect()
+        |&(number, placed): &(usize, Placed)| Some((placed.step + 1, Subject::Read(number), read(session, placed)?));
+    latest_commands.filter_map(dated).collect()
 }
 
 /// Whether a configuration entry has the members that a change asks for.
@@ -242,9 +242,9 @@ fn membership_changes(session: &Session) -> Vec<Dated> {
     let (sim, log) = (session.sim(), session.sim().committed_log());
     let mut results: Vec<Dated> = Vec::new();
     // A change that the user has repeated counts from its last attempt.
-    for &action in session.past_actions().iter().rev() {
-        let Command::ChangeMembers { change, nodes, replica } = action.command else { continue };
-        let (subject, first_offset) = (Subject::Membership { change, nodes }, committed_end_before(session, action));
+    for &placed in session.past_commands().iter().rev() {
+        let Command::ChangeMembers { change, nodes, replica } = placed.command else { continue };
+        let (subject, first_offset) = (Subject::Membership { change, nodes }, committed_end_before(session, placed));
         if results.iter().any(|&(_, listed, _)| listed == subject) || first_offset < log.start().end_offset {
             continue;
         }
@@ -254,7 +254,7 @@ fn membership_changes(session: &Session) -> Vec<Dated> {
             is_leader(sim, replica)
                 && open_requests(sim).iter().any(|open| open.node == replica && is_change(open.request))
         };
-        let cell = if was_refused(session, action) {
+        let cell = if was_refused(session, placed) {
             Cell::Refused
         } else if later_entries.any(|entry| completes(entry.payload, change, nodes)) {
             Cell::Committed { count: 1 }
@@ -263,7 +263,7 @@ fn membership_changes(session: &Session) -> Vec<Dated> {
         } else {
             Cell::NotYet
         };
-        results.push((action.step + 1, subject, cell));
+        results.push((placed.step + 1, subject, cell));
     }
     results
 }
@@ -279,11 +279,11 @@ fn results(session: &Session) -> Vec<Dated> {
 
 /// Whether a run has the request that a subject stands for.
 fn has_request(session: &Session, subject: Subject) -> bool {
-    let mut commands = session.past_actions().iter().map(|action| action.command);
+    let mut commands = session.past_commands().iter().map(|placed| placed.command);
     match subject {
         Subject::Leader(_) | Subject::Violation => false,
         Subject::Write { key, value } => commands.any(|command| written_by(session.sim(), command) == Some((key, value))),
-        Subject::Read(number) => read_actions(session).count() > number,
+        Subject::Read(number) => read_commands(session).count() > number,
         Subject::Membership { change, nodes } => commands.any(|command| {
             matches!(command, Command::ChangeMembers { change: made, nodes: named, .. } if (made, named) == (change, nodes))
         }),

@@ -1,4 +1,4 @@
-//! Groups the actions that directly follow each other and belong together.
+//! Groups the commands that directly follow each other and belong together.
 
 use super::side_effects::is_linger_of;
 use crate::raft::TimerKind;
@@ -10,16 +10,16 @@ pub enum SeriesKind {
     Drops,
     /// A partition or some blocked links, after the drops of the messages that were crossing them.
     Wall,
-    /// Any other action, with the client that was added for it, or the timer that ended its batch.
+    /// Any other command, with the client that was added for it, or the timer that ended its batch.
     Other,
 }
 
-/// The actions of one move. Only a series of deliveries or of drops can hold several moves.
+/// The commands of one move. Only a series of deliveries or of drops can hold several moves.
 #[derive(Clone, Copy, Debug)]
 pub struct Series<'a> {
     pub kind: SeriesKind,
     /// Never empty.
-    pub actions: &'a [Placed],
+    pub commands: &'a [Placed],
 }
 
 pub const fn is_forced_timeout(command: Command) -> bool {
@@ -27,7 +27,7 @@ pub const fn is_forced_timeout(command: Command) -> bool {
         if matches!(timer.kind, TimerKind::Election | TimerKind::Fetch))
 }
 
-/// Whether an action starts something new. Delivering or dropping a message only does the network's work.
+/// Whether a command starts something new. Delivering or dropping a message only does the network's work.
 pub const fn starts_something(command: Command) -> bool {
     is_forced_timeout(command) || !matches!(command, Command::RunNow { .. } | Command::Drop { .. })
 }
@@ -36,26 +36,26 @@ pub(super) const fn is_drop(command: Command) -> bool {
     matches!(command, Command::Drop { .. })
 }
 
-/// Whether no event has run and no time has passed between two actions.
-pub(super) const fn is_directly_followed(action: &Placed, next: &Placed) -> bool {
-    next.step == action.step + 1 && next.tasks == 0 && next.at_us == action.at_us
+/// Whether no event has run and no time has passed between two commands.
+pub(super) const fn is_directly_followed(placed: &Placed, next: &Placed) -> bool {
+    next.step == placed.step + 1 && next.tasks == 0 && next.at_us == placed.at_us
 }
 
-/// The forced timeouts of different nodes with which `actions` begin, as far as they directly follow each other.
-pub fn simultaneous_timeouts(actions: &[Placed]) -> &[Placed] {
+/// The forced timeouts of different nodes with which `commands` begin, as far as they directly follow each other.
+pub fn simultaneous_timeouts(commands: &[Placed]) -> &[Placed] {
     let continues = |&index: &usize| {
-        let (earlier, action) = (&actions[..index], &actions[index]);
-        is_forced_timeout(action.command)
-            && earlier.last().is_none_or(|previous| is_directly_followed(previous, action))
-            && earlier.iter().all(|other| other.command.place() != action.command.place())
+        let (earlier, placed) = (&commands[..index], &commands[index]);
+        is_forced_timeout(placed.command)
+            && earlier.last().is_none_or(|previous| is_directly_followed(previous, placed))
+            && earlier.iter().all(|other| other.command.place() != placed.command.place())
     };
-    &actions[..(0..actions.len()).take_while(continues).count()]
+    &commands[..(0..commands.len()).take_while(continues).count()]
 }
 
-fn belong_together(action: &Placed, next: &Placed) -> bool {
+fn belong_together(placed: &Placed, next: &Placed) -> bool {
     use Command::{AddClient, Append, ClientRead, ClientRequest, Drop, Partition, RunNow, SetCut, SetRate};
-    is_directly_followed(action, next)
-        && match (action.command, next.command) {
+    is_directly_followed(placed, next)
+        && match (placed.command, next.command) {
             (RunNow { event: EventName::Delivery { .. } }, RunNow { event: EventName::Delivery { .. } })
             | (Drop { .. }, Drop { .. })
             | (AddClient { .. }, ClientRequest { .. } | ClientRead { .. } | SetRate { .. } | Partition { .. }) => true,
@@ -76,9 +76,9 @@ fn accounts_for(wall: Command, drop: Command) -> bool {
 }
 
 impl<'a> Series<'a> {
-    /// The series with which `actions` begin.
-    pub fn first_of(actions: &'a [Placed]) -> Option<Self> {
-        let mut groups = actions.chunk_by(belong_together);
+    /// The series with which `commands` begin.
+    pub fn first_of(commands: &'a [Placed]) -> Option<Self> {
+        let mut groups = commands.chunk_by(belong_together);
         let group = groups.next()?;
         let last = group.last()?;
         let kind = match last.command {
@@ -92,54 +92,54 @@ impl<'a> Series<'a> {
             && is_directly_followed(last, &walls[0])
             && group.iter().all(|drop| walls.iter().any(|wall| accounts_for(wall.command, drop.command)))
         {
-            return Some(Self { kind: SeriesKind::Wall, actions: &actions[..group.len() + walls.len()] });
+            return Some(Self { kind: SeriesKind::Wall, commands: &commands[..group.len() + walls.len()] });
         }
-        Some(Self { kind, actions: group })
+        Some(Self { kind, commands: group })
     }
 
     /// The position before it.
     pub const fn start(self) -> u64 {
-        self.actions[0].step
+        self.commands[0].step
     }
 
     /// The position after it.
     pub const fn end(self) -> u64 {
-        self.start() + self.actions.len() as u64
+        self.start() + self.commands.len() as u64
     }
 
     pub const fn at_us(self) -> u64 {
-        self.actions[0].at_us
+        self.commands[0].at_us
     }
 
-    /// Its actions without their [side effects](super::side_effects).
-    pub fn chosen_actions(self) -> &'a [Placed] {
-        match self.actions[0].command {
-            Command::Append { .. } => &self.actions[..1],
+    /// Its commands without their [side effects](super::side_effects).
+    pub fn chosen_commands(self) -> &'a [Placed] {
+        match self.commands[0].command {
+            Command::Append { .. } => &self.commands[..1],
             _ if self.kind == SeriesKind::Wall => {
-                &self.actions[self.actions.partition_point(|action| is_drop(action.command))..]
+                &self.commands[self.commands.partition_point(|placed| is_drop(placed.command))..]
             }
-            _ => self.actions,
+            _ => self.commands,
         }
     }
 
-    /// The action that stands for the series.
-    pub fn main_action(self) -> Command {
-        let actions = self.chosen_actions();
-        actions[actions.len() - 1].command
+    /// The command that stands for the series.
+    pub fn main_command(self) -> Command {
+        let commands = self.chosen_commands();
+        commands[commands.len() - 1].command
     }
 }
 
-pub fn series_of(mut actions: &[Placed]) -> impl Iterator<Item = Series<'_>> {
+pub fn series_of(mut commands: &[Placed]) -> impl Iterator<Item = Series<'_>> {
     std::iter::from_fn(move || {
-        let series = Series::first_of(actions)?;
-        actions = &actions[series.actions.len()..];
+        let series = Series::first_of(commands)?;
+        commands = &commands[series.commands.len()..];
         Some(series)
     })
 }
 
-/// The series with the action that ends at a position. `None` if that step was an ordinary event.
-pub fn series_at(actions: &[Placed], position: u64) -> Option<Series<'_>> {
-    let index = actions.binary_search_by_key(&position, |action| action.step + 1).ok()?;
-    let first_at_instant = actions.partition_point(|action| action.at_us < actions[index].at_us);
-    series_of(&actions[first_at_instant..]).find(|series| series.end() >= position)
+/// The series with the command that ends at a position. `None` if that step was an ordinary event.
+pub fn series_at(commands: &[Placed], position: u64) -> Option<Series<'_>> {
+    let index = commands.binary_search_by_key(&position, |placed| placed.step + 1).ok()?;
+    let first_at_instant = commands.partition_point(|placed| placed.at_us < commands[index].at_us);
+    series_of(&commands[first_at_instant..]).find(|series| series.end() >= position)
 }

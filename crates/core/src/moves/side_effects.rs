@@ -1,4 +1,4 @@
-//! The actions that the sandbox adds to a press, so that it does what the picture suggests.
+//! The commands that the sandbox adds to a press, so that it does what the picture suggests.
 //!
 //! The simulator's own commands stay as they are, because links, scripts and graded challenges replay them. For
 //! example, its partition only loses the messages that are sent later.
@@ -16,18 +16,18 @@ fn is_travelling(flight: &Flight, now_us: u64) -> bool {
     flight.paused_arrival_us.is_none_or(|arrival_us| arrival_us > now_us)
 }
 
-/// The cluster as it would be after some actions; `None` if one of them is impossible.
-fn cluster_after(sim: &Sim, at_us: u64, actions: &[Command]) -> Option<Sim> {
+/// The cluster as it would be after some commands; `None` if one of them is impossible.
+fn cluster_after(sim: &Sim, at_us: u64, commands: &[Command]) -> Option<Sim> {
     let mut sim = sim.clone();
-    for &action in actions {
-        sim.perform(Placed::manual(sim.steps(), at_us, action)).ok()?;
+    for &command in commands {
+        sim.perform(Placed::manual(sim.steps(), at_us, command)).ok()?;
     }
     Some(sim)
 }
 
-/// Drops the messages that are on the links that `actions` block.
-pub fn drops_at_wall(sim: &Sim, at_us: u64, actions: &[Command]) -> Vec<Command> {
-    let Some(after) = cluster_after(sim, at_us, actions) else { return Vec::new() };
+/// Drops the messages that are on the links that `commands` block.
+pub fn drops_at_wall(sim: &Sim, at_us: u64, commands: &[Command]) -> Vec<Command> {
+    let Some(after) = cluster_after(sim, at_us, commands) else { return Vec::new() };
     sim.flights()
         .filter(|(key, flight)| after.is_blocked(key.from, key.to) && is_travelling(flight, at_us))
         .map(|(key, _)| Command::Drop { from: key.from, to: key.to, number: key.number, is_copy: key.is_copy })
@@ -45,7 +45,7 @@ pub fn end_of_linger(sim: &Sim, at_us: u64, write: Command) -> Option<Command> {
     Some(Command::RunNow { event })
 }
 
-/// Whether an action delivers a message from or to a node.
+/// Whether a command delivers a message from or to a node.
 pub(super) fn is_delivery_at(node: ReplicaId, command: Command) -> bool {
     let Command::RunNow { event: EventName::Delivery { from, to, .. } } = command else { return false };
     from == node || to == node

@@ -56,9 +56,8 @@ impl Turn {
     }
 }
 
-/// The same request for another node. `None` for an action that is no request to a leader.
-pub(super) fn readdressed(action: Command, leader: ReplicaId) -> Option<Command> {
-    let mut command = action;
+/// The same request for another node. `None` for a command that is no request to a leader.
+pub(super) fn readdressed(mut command: Command, leader: ReplicaId) -> Option<Command> {
     match &mut command {
         Command::Append { replica, .. }
         | Command::Ask { replica, .. }
@@ -78,12 +77,12 @@ fn added_voter(command: Command) -> Option<ReplicaId> {
     }
 }
 
-/// If *Add node* has made a request: the position after the start of its node. The actions from there to the request
+/// If *Add node* has made a request: the position after the start of its node. The commands from there to the request
 /// are the deliveries with which the node has caught up.
 fn start_of_catching_up(original: &Session, request: Placed, node: ReplicaId) -> Option<u64> {
-    let actions = &original.actions()[..original.actions().partition_point(|action| action.step <= request.step)];
-    let mut same_press = actions.chunk_by(is_directly_followed).next_back()?.iter().rev().skip(1);
-    let start = same_press.find(|action| !is_delivery_at(node, action.command))?;
+    let commands = &original.commands()[..original.commands().partition_point(|placed| placed.step <= request.step)];
+    let mut same_press = commands.chunk_by(is_directly_followed).next_back()?.iter().rev().skip(1);
+    let start = same_press.find(|placed| !is_delivery_at(node, placed.command))?;
     (start.command == Command::Restart { replica: node, is_wiped: false }).then_some(start.step + 1)
 }
 
@@ -91,7 +90,7 @@ pub(super) const fn is_win(mark: &Mark) -> bool {
     matches!(mark.kind, MarkKind::Became { role: RoleKind::Leader, .. })
 }
 
-/// The key and the value that an action writes. Of a batch, that is the last write.
+/// The key and the value that a command writes. Of a batch, that is the last write.
 pub(super) fn written_by(sim: &Sim, command: Command) -> Option<(u16, u64)> {
     match command {
         Command::Append { key, value, count, .. } => Some((key, value.wrapping_add(count.checked_sub(1)?.into()))),
@@ -106,11 +105,11 @@ const fn starts_election(command: Command) -> bool {
     is_forced_timeout(command) || matches!(command, Command::Transfer { .. })
 }
 
-/// The win of the node that an action has made a candidate, if that comes within one election.
+/// The win of the node that a command has made a candidate, if that comes within one election.
 pub(super) fn win_after(original: &Session, cause: Placed) -> Option<Mark> {
     let candidate = match cause.command {
         Command::Transfer { to, .. } => to,
-        action => Some(action.place()),
+        command => Some(command.place()),
     };
     let deadline_us = cause.at_us.saturating_add(original.base().protocol.vote_timeout_us());
     let later_marks = &original.marks()[original.marks().partition_point(|mark| mark.step <= cause.step)..];
@@ -125,7 +124,7 @@ pub(super) const fn is_configuration(payload: Payload) -> bool {
 
 /// The user's writes, by their keys and values.
 pub(super) fn user_writes(original: &Session) -> BTreeSet<(u16, u64)> {
-    let commands = original.actions().iter().map(|action| action.command);
+    let commands = original.commands().iter().map(|placed| placed.command);
     let planned_commands = original.scheduled().iter().map(|plan| plan.command);
     commands.chain(planned_commands).filter_map(|command| written_by(original.sim(), command)).collect()
 }
@@ -142,7 +141,7 @@ pub(super) fn requested_entry(sim: &Sim, offsets: Range<u64>, user_writes: &BTre
 /// Adds a turn after each win, and after each commit that the user has asked for. `turns` has only moves so far.
 fn add_results(turns: &mut Vec<Turn>, original: &Session) {
     // A node may have been timed out several times, and the last of these has started its winning election.
-    let attempts = original.actions().iter().filter(|action| starts_election(action.command));
+    let attempts = original.commands().iter().filter(|placed| starts_election(placed.command));
     let causes: BTreeMap<u64, Placed> =
         attempts.filter_map(|&cause| Some((win_after(original, cause)?.step, cause))).collect();
     let final_sim = original.after_step(original.length()).unwrap_or_else(|| original.sim().clone());
@@ -173,21 +172,21 @@ fn add_results(turns: &mut Vec<Turn>, original: &Session) {
     turns.sort_by_key(|turn| turn.positions.end);
 }
 
-/// The turns of a whole run, followed by its scheduled actions.
+/// The turns of a whole run, followed by its scheduled commands.
 pub(super) fn turns_of(original: &Session) -> Vec<Turn> {
     let mut turns: Vec<Turn> = Vec::new();
     let leader_brings_up_to_date = original.base().protocol.family() == Family::Classic;
     visit_moves(original, 0..u64::MAX, &mut |sim, made_move| {
-        let action = made_move.actions[0];
-        let mut joining_node = added_voter(action.command);
-        match joining_node.and_then(|node| start_of_catching_up(original, action, node)) {
+        let placed = made_move.commands[0];
+        let mut joining_node = added_voter(placed.command);
+        match joining_node.and_then(|node| start_of_catching_up(original, placed, node)) {
             Some(start) => turns.truncate(turns.partition_point(|turn| turn.positions.start < start)),
             None if leader_brings_up_to_date => {}
             None => joining_node = None,
         }
-        let node = action.command.place();
+        let node = placed.command.place();
         turns.push(Turn::of_move(IntendedMove {
-            is_for_leader: readdressed(action.command, node).is_some() && is_leader(sim, node),
+            is_for_leader: readdressed(placed.command, node).is_some() && is_leader(sim, node),
             joining_node,
             original: made_move,
         }));

@@ -159,26 +159,26 @@ pub fn tie_commands(session: &Session) -> Option<Vec<Command>> {
     ties.min_by_key(|&(change_count, _)| change_count).map(|(_, dry_run)| commands(&dry_run))
 }
 
-/// The beginning of some recorded actions, if it is what [`two_candidates`] or [`tie_commands`] does to a pair of nodes.
+/// The beginning of some recorded commands, if it is what [`two_candidates`] or [`tie_commands`] does to a pair of nodes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct RecordedContest {
     pub candidates: ReplicaSet,
     /// Whether requests were delayed to divide the voters.
     pub is_tie: bool,
-    /// The number of its actions.
+    /// The number of its commands.
     pub length: usize,
 }
 
 impl RecordedContest {
-    /// `sim` is the cluster before the actions. The crash that makes a tie possible is not part of a contest.
+    /// `sim` is the cluster before the commands. The crash that makes a tie possible is not part of a contest.
     #[must_use]
-    pub fn first_of(sim: Sim, actions: &[Placed]) -> Option<Self> {
-        let [first, second, ..] = actions else { return None };
-        let pair = [first, second].map(|action| action.command.place());
+    pub fn first_of(sim: Sim, commands: &[Placed]) -> Option<Self> {
+        let [first, second, ..] = commands else { return None };
+        let pair = [first, second].map(|placed| placed.command.place());
         let mut dry_run = DryRun::of_cluster(sim, first.at_us);
         let recorded_length = |dry_run: &DryRun| {
             let length = dry_run.commands().count();
-            let unchecked = actions.get(..length)?.iter().map(|&action| Placed { check: None, ..action });
+            let unchecked = commands.get(..length)?.iter().map(|&placed| Placed { check: None, ..placed });
             unchecked.eq(dry_run.commands()).then_some(length)
         };
         let term = make_candidates(&mut dry_run, pair)?;

@@ -151,7 +151,7 @@ pub fn outcomes(session: &Session) -> Outcomes {
         nodes,
         example: Example::NoWinner,
     }));
-    // Every exclusion must be proven, and no scheduled action may interfere. A single node needs no example without a
+    // Every exclusion must be proven, and no scheduled command may interfere. A single node needs no example without a
     // winner.
     let is_exhaustive = excluded.iter().all(|(_, obstacle)| !matches!(obstacle, Obstacle::NotFound | Obstacle::Now(_)))
         && (no_winner_outcome.is_some() || sim.replicas() == 1)

@@ -65,9 +65,9 @@ impl<'a> Proofs<'a> {
         let sim = session.sim();
         let is_classic_raft = sim.settings().protocol.family() == Family::Classic;
         let has_changed_members = session
-            .actions()
+            .commands()
             .iter()
-            .any(|action| action.step < session.position() && matches!(action.command, Command::ChangeMembers { .. }));
+            .any(|placed| placed.step < session.position() && matches!(placed.command, Command::ChangeMembers { .. }));
         // An observer of a dynamic quorum can join by itself.
         let can_join = !is_classic_raft && sim.ids().any(|id| !sim.is_voter(id));
         let agree_on_voters = sim.ids().filter_map(|id| sim.votes(id)).all(|votes| votes.voters == sim.voters());

@@ -146,9 +146,9 @@ impl OpenRequest {
         }
     }
 
-    /// The user's latest action that asks for it. A periodic client's request has none.
-    pub fn action(&self, session: &Session) -> Option<Placed> {
-        session.past_actions().iter().rfind(|action| self.is_asked_by(session.sim(), action.command)).copied()
+    /// The user's latest command that asks for it. A periodic client's request has none.
+    pub fn command(&self, session: &Session) -> Option<Placed> {
+        session.past_commands().iter().rfind(|placed| self.is_asked_by(session.sim(), placed.command)).copied()
     }
 
     /// Whether it is a membership change whose leader reaches a majority of the old voters, but not of the new ones.
@@ -161,10 +161,10 @@ impl OpenRequest {
     }
 }
 
-/// The one among `requests` that the user has made last, with that action.
+/// The one among `requests` that the user has made last, with that command.
 pub fn latest_of_user(session: &Session, requests: &[OpenRequest]) -> Option<(OpenRequest, Placed)> {
-    session.past_actions().iter().rev().find_map(|&action| {
-        let command = action.command;
-        Some((*requests.iter().rfind(|request| request.is_asked_by(session.sim(), command))?, action))
+    session.past_commands().iter().rev().find_map(|&placed| {
+        let command = placed.command;
+        Some((*requests.iter().rfind(|request| request.is_asked_by(session.sim(), command))?, placed))
     })
 }

@@ -118,7 +118,7 @@ pub fn run_to_wire(run: &Run) -> v1::Scenario {
     v1::run_out(run)
 }
 
-/// Reads an action. Whether its nodes exist is checked when it is performed.
+/// Reads a command. Whether its nodes exist is checked when it is performed.
 pub fn command_from_wire(command: &v1::Command) -> Result<Command, InputError> {
     v1::command_in("command", command)
 }

@@ -1,6 +1,6 @@
 //! Stores and shares runs. A *run* is one execution of a simulated cluster, and a *scenario* is its stored form.
 //!
-//! A [`Run`] holds the settings, the seed, the actions and the moment to show. It is encoded as a [`link`] or as JSON.
+//! A [`Run`] holds the settings, the seed, the commands and the moment to show. It is encoded as a [`link`] or as JSON.
 //! All input passes [`Run::validate`], whose errors name the field.
 //!
 //! Each format version is frozen in a separate module with its own types. The simulation's types are never serialised

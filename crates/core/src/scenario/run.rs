@@ -1,6 +1,6 @@
 //! A [`Run`] describes one execution of a simulated cluster, as links and files store it.
 //!
-//! The simulation is deterministic, so the settings, the seed and the user's actions are enough to reproduce every
+//! The simulation is deterministic, so the settings, the seed and the user's commands are enough to reproduce every
 //! event. A [`Session`](crate::session::Session) replays them.
 //!
 //! A change to the simulated rules would alter stored runs. Each run therefore names its *revision* of the rules, which
@@ -48,7 +48,7 @@ impl Chapter {
     }
 }
 
-/// One execution of a simulated cluster, as data: the settings, the seed and the actions that determine all its events,
+/// One execution of a simulated cluster, as data: the settings, the seed and the commands that determine all its events,
 /// and the moment at which it opens.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Run {
@@ -70,9 +70,9 @@ pub struct Run {
     pub extensions: Extensions,
     /// One initial state per replica, or none if all start empty.
     pub starts: Vec<Start>,
-    /// The actions that have been performed, such as crashes and writes, each with its position.
+    /// The commands that have been performed, such as crashes and writes, each with its position.
     pub commands: Vec<Placed>,
-    /// The scheduled actions, ordered by time.
+    /// The scheduled commands, ordered by time.
     pub plans: Vec<Plan>,
     /// The annotated positions, in ascending order.
     pub chapters: Vec<Chapter>,
@@ -104,14 +104,14 @@ pub(crate) const fn is_extension(command: Command) -> bool {
 }
 
 impl Run {
-    /// A run without actions, with the default link and executor settings.
+    /// A run without commands, with the default link and executor settings.
     #[must_use]
     pub fn new(protocol: ProtocolSettings, replicas: u8, seed: u64) -> Self {
         let family = protocol.family();
         Self { replicas, seed, protocol, ..Self::of(family) }
     }
 
-    /// A copy with the given seed and without actions or chapters, which opens at its start.
+    /// A copy with the given seed and without commands or chapters, which opens at its start.
     #[must_use]
     pub fn at_start(&self, seed: u64) -> Self {
         Self { seed, commands: Vec::new(), plans: Vec::new(), chapters: Vec::new(), ..self.clone() }.rewound()
@@ -145,7 +145,7 @@ impl Run {
         run
     }
 
-    /// Whether the run has any actions, progress or digest that a replay has to reproduce.
+    /// Whether the run has any commands, progress or digest that a replay has to reproduce.
     fn is_recorded(&self) -> bool {
         !self.commands.is_empty() || self.digest.is_some() || (self.position, self.tasks) != (0, 0)
     }
@@ -260,14 +260,14 @@ impl Run {
         }
     }
 
-    /// Converts the run to the given protocol, and rewinds it. Each action that [suits any run](Command::suits_any_run)
+    /// Converts the run to the given protocol, and rewinds it. Each command that [suits any run](Command::suits_any_run)
     /// is scheduled for its original time, and the others are dropped.
     #[must_use]
     pub fn under(&self, family: Family) -> Self {
-        let performed_actions =
+        let performed_commands =
             self.commands.iter().map(|placed| Plan { at_us: placed.at_us, command: placed.command });
         let transferable_plans =
-            performed_actions.chain(self.plans.iter().copied()).filter(|plan| plan.command.suits_any_run());
+            performed_commands.chain(self.plans.iter().copied()).filter(|plan| plan.command.suits_any_run());
         let mut plans: Vec<_> = transferable_plans.collect();
         plans.sort_by_key(|plan| plan.at_us);
         let changes_protocol = self.protocol.family() != family;

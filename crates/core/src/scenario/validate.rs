@@ -1,4 +1,4 @@
-//! Validates the runs and actions that come from links, files and the JavaScript package, before they reach the
+//! Validates the runs and commands that come from links, files and the JavaScript package, before they reach the
 //! simulation.
 //!
 //! The checks cover ranges, sizes, references to nodes, and contradictions. Each takes the `path` of its value in a
@@ -620,16 +620,16 @@ fn check_run(run: &Run) -> Result<(), InputError> {
         return Err(InputError::new(Code::TooMuch, "commands", format!("there are more than {COMMANDS_MAX} items")));
     }
     let (mut earliest_step, mut earliest_us) = (0, 0);
-    for (index, placed_action) in run.commands.iter().enumerate() {
+    for (index, placed) in run.commands.iter().enumerate() {
         let path = format!("commands[{index}]");
-        if placed_action.step < earliest_step || placed_action.at_us < earliest_us {
+        if placed.step < earliest_step || placed.at_us < earliest_us {
             return contradiction(path, "commands must be in chronological order");
         }
-        check_range(&format!("{path}.step"), placed_action.step, 0, POSITION_MAX)?;
-        check_range(&format!("{path}.tasks"), placed_action.tasks.into(), 0, TASKS_AT_ONCE_MAX.into())?;
-        check_range(&format!("{path}.at_us"), placed_action.at_us, 0, AT_US_MAX)?;
-        (earliest_step, earliest_us) = (placed_action.step + 1, placed_action.at_us);
-        validate_command(&format!("{path}.command"), &placed_action.command, node_capacity)?;
+        check_range(&format!("{path}.step"), placed.step, 0, POSITION_MAX)?;
+        check_range(&format!("{path}.tasks"), placed.tasks.into(), 0, TASKS_AT_ONCE_MAX.into())?;
+        check_range(&format!("{path}.at_us"), placed.at_us, 0, AT_US_MAX)?;
+        (earliest_step, earliest_us) = (placed.step + 1, placed.at_us);
+        validate_command(&format!("{path}.command"), &placed.command, node_capacity)?;
     }
     if run.plans.len() > COMMANDS_MAX {
         return Err(InputError::new(Code::TooMuch, "plans", format!("there are more than {COMMANDS_MAX} items")));

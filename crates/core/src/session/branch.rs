@@ -72,7 +72,7 @@ pub struct BranchView {
     pub name: String,
     /// The furthest position reached, in steps.
     pub length: u64,
-    /// The number of its actions, including scheduled ones.
+    /// The number of its commands, including scheduled ones.
     pub commands: usize,
     pub is_current: bool,
 }

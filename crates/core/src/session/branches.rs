@@ -1,6 +1,6 @@
 //! Editing the past, and switching between branches.
 //!
-//! An action before the end of the recorded history starts a new [branch](super::branch), or version of the run.
+//! A command before the end of the recorded history starts a new [branch](super::branch), or version of the run.
 //! The old branch is unchanged, and the new one records where and why it forked. Each edit records how to
 //! [undo](super::undo) it.
 //!
@@ -19,13 +19,13 @@ use std::rc::Rc;
 use std::sync::Arc;
 
 impl Session {
-    /// Whether the current branch has recorded steps or actions after this moment.
+    /// Whether the current branch has recorded steps or commands after this moment.
     #[must_use]
     pub fn has_future(&self) -> bool {
-        self.history.end() > self.position() || self.history.next_action().is_some()
+        self.history.end() > self.position() || self.history.next_command().is_some()
     }
 
-    /// Discards the recorded steps and actions after the current position.
+    /// Discards the recorded steps and commands after the current position.
     pub fn forget_ahead(&mut self) {
         self.history.forget_ahead();
         // `begun` is the position, counting a partly executed step.
@@ -94,7 +94,7 @@ impl Session {
     /// command starts a new branch.
     ///
     /// # Errors
-    /// [`ActError`] if the action is impossible. The session is then unchanged.
+    /// [`ActError`] if the command is impossible. The session is then unchanged.
     pub fn act(&mut self, command: Command) -> Result<(), ActError> {
         validate_command("command", &command, self.sim().capacity())?;
         let starts_branch = self.has_future();
@@ -146,7 +146,7 @@ impl Session {
         copy
     }
 
-    /// A [detached](Self::detached) copy that ends at a position, and has no scheduled actions.
+    /// A [detached](Self::detached) copy that ends at a position, and has no scheduled commands.
     pub(crate) fn ending_at(&self, step: u64) -> Self {
         let mut copy = self.clone();
         copy.forget_others();
@@ -167,12 +167,9 @@ impl Session {
             return Err(ActError::TooManyBranches);
         }
         let (step, at_us, branch) = (self.position(), self.playhead_us, self.current_branch_state());
-        let first_action = continuation
-            .actions()
-            .iter()
-            .find(|placed_action| placed_action.step >= step)
-            .map(|placed_action| placed_action.command);
-        self.record_fork(Edit::Other, branch, first_action);
+        let first_command =
+            continuation.commands().iter().find(|placed| placed.step >= step).map(|placed| placed.command);
+        self.record_fork(Edit::Other, branch, first_command);
         self.branch_header.name = name;
         self.history = continuation.history;
         self.forget_steps_after(step);
@@ -184,8 +181,8 @@ impl Session {
 
     /// Rejects a further command if the run would become too large to open.
     fn check_capacity(&self, field_path: &str) -> Result<(), InputError> {
-        let past_action_count = self.actions().partition_point(|placed_action| placed_action.step < self.position());
-        if self.is_full() || past_action_count + self.scheduled().len() >= COMMANDS_MAX {
+        let past_command_count = self.commands().partition_point(|placed| placed.step < self.position());
+        if self.is_full() || past_command_count + self.scheduled().len() >= COMMANDS_MAX {
             let message = format!("a run is limited to {POSITION_MAX} events and {COMMANDS_MAX} commands");
             return Err(InputError::new(Code::TooMuch, field_path, message));
         }
@@ -225,28 +222,28 @@ impl Session {
         }
     }
 
-    /// Performs several actions at the playhead. They are undone as one.
+    /// Performs several commands at the playhead. They are undone as one.
     ///
     /// # Errors
     /// [`ActError`] if one of them is impossible. The session is then unchanged.
-    pub fn act_all(&mut self, actions: &[Command]) -> Result<(), ActError> {
-        let Some((&first_action, later_actions)) = actions.split_first() else { return Ok(()) };
+    pub fn act_all(&mut self, commands: &[Command]) -> Result<(), ActError> {
+        let Some((&first_command, later_commands)) = commands.split_first() else { return Ok(()) };
         self.transaction(|session| {
-            session.act(first_action)?;
-            later_actions.iter().try_for_each(|&command| session.act_in_place(command))?;
-            // The first action has created the undo entry, but the last one describes it.
-            if let Some(&last_action) = later_actions.last() {
-                session.describe_last_edit(Edit::Act(last_action));
+            session.act(first_command)?;
+            later_commands.iter().try_for_each(|&command| session.act_in_place(command))?;
+            // The first command has created the undo entry, but the last one describes it.
+            if let Some(&last_command) = later_commands.last() {
+                session.describe_last_edit(Edit::Act(last_command));
             }
             Ok(())
         })
     }
 
-    /// Schedules an action for a future time. If there are recorded steps after this moment, they are preserved, and a
+    /// Schedules a command for a future time. If there are recorded steps after this moment, they are preserved, and a
     /// new branch starts here.
     ///
     /// # Errors
-    /// [`ActError`] if the action is invalid, its time has passed, or there are too many branches. The session is then
+    /// [`ActError`] if the command is invalid, its time has passed, or there are too many branches. The session is then
     /// unchanged.
     pub fn schedule(&mut self, plan: Plan) -> Result<(), ActError> {
         let starts_branch = self.history.end() > self.position();
@@ -263,7 +260,7 @@ impl Session {
         Ok(())
     }
 
-    /// Schedules several actions for one time. They are undone as one.
+    /// Schedules several commands for one time. They are undone as one.
     ///
     /// # Errors
     /// As for [`schedule`](Self::schedule).
@@ -285,7 +282,7 @@ impl Session {
         if plan.at_us > AT_US_MAX {
             return Err(InputError::new(Code::Range, "at", format!("the latest time is {AT_US_MAX} µs")).into());
         }
-        // Reject the current instant too, because on replay the action would run before events that have already
+        // Reject the current instant too, because on replay the command would run before events that have already
         // happened. Nothing can be scheduled in the middle of a step (`is_open`) either.
         let is_past = plan.at_us < self.playhead_us || (self.position() > 0 && plan.at_us <= self.sim().now_us());
         if is_past || self.is_open() {
@@ -296,7 +293,7 @@ impl Session {
         Ok(())
     }
 
-    /// Cancels a scheduled action.
+    /// Cancels a scheduled command.
     pub fn unschedule(&mut self, plan: Plan) {
         self.record_edit(Edit::Plan(plan.command), self.current_branch_state());
         self.history.unschedule(plan);
@@ -325,7 +322,7 @@ impl Session {
             id: header.id,
             name: header.name.clone(),
             length: history.end(),
-            commands: history.actions().len() + history.scheduled().len(),
+            commands: history.commands().len() + history.scheduled().len(),
             is_current,
         };
         let mut views: Vec<BranchView> =
@@ -336,7 +333,7 @@ impl Session {
         views
     }
 
-    /// The position and the action at which the branch `id` began. Returns `None` for the first branch, and if there is
+    /// The position and the command at which the branch `id` began. Returns `None` for the first branch, and if there is
     /// no such branch.
     #[must_use]
     pub fn fork_of(&self, id: u32) -> Option<Fork> {
@@ -407,16 +404,15 @@ impl Session {
     /// prefix of the other.
     #[must_use]
     pub fn first_difference(&self, other: &Self) -> Option<u64> {
-        let (our_actions, their_actions) = (self.history.actions(), other.history.actions());
-        let common_count = our_actions
+        let (our_commands, their_commands) = (self.history.commands(), other.history.commands());
+        let common_count = our_commands
             .iter()
-            .zip(their_actions)
-            .take_while(|(our_action, their_action)| our_action == their_action)
+            .zip(their_commands)
+            .take_while(|(our_command, their_command)| our_command == their_command)
             .count();
-        let first_differing_step =
-            |actions: &[Placed]| actions.get(common_count).map(|placed_action| placed_action.step);
-        // An action that only one run has is a difference only if the other run has gone past its position.
-        match (first_differing_step(our_actions), first_differing_step(their_actions)) {
+        let first_differing_step = |commands: &[Placed]| commands.get(common_count).map(|placed| placed.step);
+        // A command that only one run has is a difference only if the other run has gone past its position.
+        match (first_differing_step(our_commands), first_differing_step(their_commands)) {
             (Some(our_step), Some(their_step)) => Some(our_step.min(their_step)),
             (Some(our_step), None) if other.history.end() > our_step => Some(our_step),
             (None, Some(their_step)) if self.history.end() > their_step => Some(their_step),

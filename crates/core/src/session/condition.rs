@@ -290,7 +290,7 @@ impl Session {
         const STEPS_MAX: u32 = 5_000;
         let sim = self.sim();
         let has_commands =
-            !self.scheduled().is_empty() || self.actions().last().is_some_and(|placed| placed.step >= self.position());
+            !self.scheduled().is_empty() || self.commands().last().is_some_and(|placed| placed.step >= self.position());
         if has_commands || self.has_busy_client() || sim.leader().is_none() {
             return self.next_due_us() == crate::executor::NEVER;
         }

@@ -81,7 +81,7 @@ pub(crate) trait Driver: Sized {
     }
 }
 
-/// The session's scheduled actions still happen. The moves cannot be undone.
+/// The session's scheduled commands still happen. The moves cannot be undone.
 impl Driver for Session {
     fn sim(&self) -> &Sim {
         self.sim()

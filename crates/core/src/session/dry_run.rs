@@ -1,5 +1,5 @@
 //! Tries out commands and steps (the *moves* of a [`Driver`]) on a copy of a session's cluster. The copy has no history
-//! and no scheduled actions, so it is cheap to discard. If the result is wanted, [`DryRun::replay`] turns it into a
+//! and no scheduled commands, so it is cheap to discard. If the result is wanted, [`DryRun::replay`] turns it into a
 //! session.
 
 use super::Session;

@@ -40,16 +40,16 @@ fn is_heartbeat(summary: MessageSummary<AnyKind>) -> bool {
 }
 
 impl Session {
-    /// The latest action before a position that explains why a link has dropped a message.
+    /// The latest command before a position that explains why a link has dropped a message.
     fn link_fault(
         &self,
         position: u64,
         (from, to): (ReplicaId, ReplicaId),
         outcome: SendOutcome,
     ) -> Option<(u64, HeartbeatObstacle)> {
-        let past_actions = &self.actions()[..self.actions().partition_point(|action| action.step < position)];
-        let new_actions = past_actions.iter().rev().take_while(|action| action.step + FAULT_AGE_STEPS_MAX > position);
-        let mut commands = new_actions.map(|action| (action.step + 1, action.command));
+        let past_commands = &self.commands()[..self.commands().partition_point(|placed| placed.step < position)];
+        let new_commands = past_commands.iter().rev().take_while(|placed| placed.step + FAULT_AGE_STEPS_MAX > position);
+        let mut commands = new_commands.map(|placed| (placed.step + 1, placed.command));
         commands.find_map(|(fault_position, command)| {
             let obstacle = match (outcome, command) {
                 (SendOutcome::Cut, Command::Partition { groups }) if groups.are_apart(from, to) => {
@@ -97,16 +97,16 @@ impl Session {
         })
     }
 
-    /// The heartbeats that are lost in a step. Those that an action has sent, such as a write, are part of that action.
+    /// The heartbeats that are lost in a step. Those that a command has sent, such as a write, are part of that command.
     fn losses_at(&self, position: u64) -> impl Iterator<Item = Loss> {
         let events = self.trace_at(position).unwrap_or_default();
-        let is_action = |event: &TraceEvent| match event.kind {
+        let is_command = |event: &TraceEvent| match event.kind {
             TraceEventKind::Command(command) => {
                 !matches!(command, Command::RunNow { event: EventName::Delivery { .. } })
             }
             _ => false,
         };
-        let events = if events.first().is_some_and(is_action) { &[] } else { events };
+        let events = if events.first().is_some_and(is_command) { &[] } else { events };
         events.iter().filter_map(move |event| self.loss_in(position, event))
     }
 

@@ -89,7 +89,7 @@ pub struct LostFlight {
 /// An open run, with its position, branches and undo history.
 #[derive(Clone, Debug)]
 pub struct Session {
-    /// The run as it was opened, without its actions, which are in the history.
+    /// The run as it was opened, without its commands, which are in the history.
     base: Run,
     /// The names of the nodes, sanitised for display.
     names: Vec<String>,
@@ -146,7 +146,7 @@ impl Session {
     /// Opens a run at its moment.
     ///
     /// # Errors
-    /// [`InputError`] if the run is invalid, or one of its actions is not possible at its position.
+    /// [`InputError`] if the run is invalid, or one of its commands is not possible at its position.
     pub fn from_run(run: Run) -> Result<Self, InputError> {
         Opening::of(run)?.finish()
     }
@@ -215,7 +215,7 @@ impl Session {
         self.history.now()
     }
 
-    /// The run as it was opened, with the current title and without its actions; see [`run`](Self::run).
+    /// The run as it was opened, with the current title and without its commands; see [`run`](Self::run).
     #[must_use]
     pub const fn base(&self) -> &Run {
         &self.base
@@ -228,7 +228,7 @@ impl Session {
         &self.names
     }
 
-    /// The run with all its actions. It opens at the current moment.
+    /// The run with all its commands. It opens at the current moment.
     #[must_use]
     pub fn run(&self) -> Run {
         self.run_of(&self.history, self.playhead_us)
@@ -236,7 +236,7 @@ impl Session {
 
     fn run_of(&self, history: &History, playhead_us: u64) -> Run {
         Run {
-            commands: history.actions().to_vec(),
+            commands: history.commands().to_vec(),
             plans: history.all_scheduled(),
             position: history.now().steps(),
             tasks: history.now().tasks_into(),
@@ -348,20 +348,20 @@ impl Session {
         self.base.title = title;
     }
 
-    /// The actions of the whole run in order, including those after the current position.
+    /// The commands of the whole run in order, including those after the current position.
     #[must_use]
-    pub fn actions(&self) -> &[Placed] {
-        self.history.actions()
+    pub fn commands(&self) -> &[Placed] {
+        self.history.commands()
     }
 
-    /// The scheduled actions that are still waiting, ordered by time.
+    /// The scheduled commands that are still waiting, ordered by time.
     #[must_use]
     pub fn scheduled(&self) -> &[Plan] {
         // Leave out those that the playhead has passed although they could not be performed. `skipped` lists them.
         &self.history.scheduled()[self.history.about_to_skip(self.playhead_us).count()..]
     }
 
-    /// The scheduled actions that the cluster rejected, with their errors.
+    /// The scheduled commands that the cluster rejected, with their errors.
     pub fn skipped(&self) -> impl Iterator<Item = (Plan, CommandError)> {
         self.history.skipped().chain(self.history.about_to_skip(self.playhead_us))
     }
@@ -378,10 +378,10 @@ impl Session {
         &self.marks()[..self.marks().partition_point(|mark| mark.step <= self.position())]
     }
 
-    /// The actions up to the current position.
+    /// The commands up to the current position.
     #[must_use]
-    pub fn past_actions(&self) -> &[Placed] {
-        &self.actions()[..self.actions().partition_point(|action| action.step < self.position())]
+    pub fn past_commands(&self) -> &[Placed] {
+        &self.commands()[..self.commands().partition_point(|placed| placed.step < self.position())]
     }
 
     /// Seeks to the last recorded position at or before a time.

@@ -7,7 +7,7 @@ use crate::scenario::Run;
 impl Session {
     /// A copy of this session at the moment of `other`, if the steps played so far in the current branch include it.
     pub fn at_moment_of(&self, other: &Self) -> Option<Self> {
-        // The run without its title, actions and position, which leaves the settings and the seed.
+        // The run without its title, commands and position, which leaves the settings and the seed.
         let settings_of = |session: &Self| Run { title: String::new(), ..session.base.at_start(session.base.seed) };
         if other.position() > self.length() || settings_of(self) != settings_of(other) {
             return None;
@@ -16,7 +16,7 @@ impl Session {
         let tasks_into_step = other.sim().tasks_into();
         session_copy.seek_task(other.position(), tasks_into_step);
         session_copy.set_playhead(other.playhead_us());
-        // The sessions may have had different actions, so compare the hashes of their runs and states.
+        // The sessions may have had different commands, so compare the hashes of their runs and states.
         (session_copy.digests() == other.digests()).then_some(session_copy)
     }
 

@@ -219,7 +219,7 @@ impl Opening {
 
     /// The first command whose check byte differs from that of the replay.
     fn first_mismatching_command(&self) -> Option<usize> {
-        let command_pairs = self.run.commands.iter().zip(self.history.actions());
+        let command_pairs = self.run.commands.iter().zip(self.history.commands());
         let differs = |recorded: Option<u8>, replayed: Option<u8>| recorded.is_some() && recorded != replayed;
         command_pairs.into_iter().position(|(recorded, replayed)| differs(recorded.check, replayed.check))
     }
@@ -235,9 +235,9 @@ impl Opening {
 
     /// The error for the next command, which cannot be applied.
     fn command_error(&self, error: CommandError) -> InputError {
-        let next_action = self.history.next_action();
-        let index = next_action
-            .and_then(|next_action| self.history.actions().iter().position(|&action| action == next_action))
+        let next_command = self.history.next_command();
+        let index = next_command
+            .and_then(|next_command| self.history.commands().iter().position(|&command| command == next_command))
             .unwrap_or(0);
         InputError::new(Code::CannotBeDone, format!("commands[{index}]"), error.to_string())
     }

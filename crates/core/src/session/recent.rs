@@ -20,7 +20,7 @@ impl RecentTraces {
     pub(super) fn put(&mut self, step: u64, trace: &[TraceEvent]) {
         match self.step_starts.last() {
             Some(&(last_step, _)) if step < last_step => return,
-            // The user is going through this step task by task, or has interrupted it with an action. The new trace
+            // The user is going through this step task by task, or has interrupted it with a command. The new trace
             // replaces the stored one, as it does in a replay.
             Some(&(last_step, first_event_index)) if step == last_step => {
                 self.step_starts.pop();

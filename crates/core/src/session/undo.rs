@@ -65,7 +65,7 @@ impl Session {
     #[must_use]
     pub fn last_past_act(&self) -> Option<(&Edit, u64)> {
         self.undo_stack.iter().rev().filter(|entry| self.applies(entry)).find_map(|entry| {
-            let is_in_past = self.past_actions().binary_search_by_key(&entry.position, |action| action.step).is_ok();
+            let is_in_past = self.past_commands().binary_search_by_key(&entry.position, |placed| placed.step).is_ok();
             Some((entry.edit.as_ref().filter(|edit| is_in_past && edit.is_move())?, entry.position))
         })
     }

@@ -17,9 +17,8 @@ impl Table {
     #[must_use]
     pub fn at_moment(session: &Session) -> Self {
         // The default link conditions are those last set for all links (`link: None`), or else the initial ones.
-        let mut past_actions =
-            session.actions().iter().rev().filter(|placed_action| placed_action.step < session.position());
-        let link_conditions = past_actions.find_map(|placed_action| match placed_action.command {
+        let mut past_commands = session.commands().iter().rev().filter(|placed| placed.step < session.position());
+        let link_conditions = past_commands.find_map(|placed| match placed.command {
             Command::SetLink { link: None, conditions } => Some(conditions),
             _ => None,
         });
@@ -78,8 +77,8 @@ fn has_changed_membership(sim: &Sim) -> bool {
 /// The commands at the start of a run that may stem from a state table. A table sets up its faults first, and then
 /// timers and roles, so a fault after those ends the list.
 fn setup_commands(session: &Session) -> impl Iterator<Item = Command> {
-    (0..).zip(session.actions()).scan(false, |is_past_faults, (step, placed_action): (u64, &Placed)| {
-        let command = placed_action.command;
+    (0..).zip(session.commands()).scan(false, |is_past_faults, (step, placed): (u64, &Placed)| {
+        let command = placed.command;
         match command {
             Command::SetTimeout { .. } | Command::Edit { .. } => *is_past_faults = true,
             Command::NumberEntries
@@ -91,7 +90,7 @@ fn setup_commands(session: &Session) -> impl Iterator<Item = Command> {
             _ => return None,
         }
         // Setup commands follow each other at time 0, with no event in between.
-        ((placed_action.step, placed_action.at_us) == (step, 0)).then_some(command)
+        ((placed.step, placed.at_us) == (step, 0)).then_some(command)
     })
 }
 

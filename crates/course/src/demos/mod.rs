@@ -33,7 +33,7 @@ fn demo_file(protocol_name: &str, demos: Vec<(Rule, ProtocolSettings, u8, &str)>
         let mut session =
             Session::from_run(Run::from_link(&link).expect("a good link").expect("a link")).expect("it opens");
         // Replay the link until its last recorded action has run.
-        while session.actions().iter().any(|action| action.step >= session.position()) {
+        while session.commands().iter().any(|action| action.step >= session.position()) {
             assert!(session.step(), "the script goes on");
         }
         assert_eq!(session.sim().violations().is_empty(), protected_property(rule).is_none(), "{rule:?}\n#{link}");

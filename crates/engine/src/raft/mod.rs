@@ -22,7 +22,7 @@
 //! | State poll | A call that lets a replica do the work that is due, such as starting an election |
 //! | Ticket | The id of a request from a client of the cluster, which the response repeats |
 //! | Flush, sync | Two names for making written entries durable, so that they survive a crash |
-//! | Run | One simulation, which its settings, its seed and the user's actions determine |
+//! | Run | One simulation, which its settings, its seed and the user's commands determine |
 //! | Shared link | A URL that stores a run. Opening it replays the run, so old links must keep their results. |
 //! | Digest | A hash of a run's state or events, which verifies a replay; see [`Encoder`] |
 //! | Behaviour | A numbered revision of the simulated rules; see [`kraft::Behaviour`] and [`classic::Revision`] |

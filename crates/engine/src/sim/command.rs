@@ -480,7 +480,7 @@ impl Command {
     }
 }
 
-/// An *action*: a command, with the exact point in a run at which it is executed.
+/// A command, with the exact point in a run at which it is executed.
 ///
 /// The time alone is not enough, because several [steps](crate::sim#terms) can happen at one instant.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

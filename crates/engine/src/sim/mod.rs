@@ -4,7 +4,7 @@
 //!
 //! # Terms
 //!
-//! - A *run* is one execution of a cluster. Its settings, its random seed and its actions determine it completely.
+//! - A *run* is one execution of a cluster. Its settings, its random seed and its commands determine it completely.
 //! - A *node* is one server. Its *replica* is its protocol state, and its *executor* is its task queue.
 //! - A *task* is one entry of that queue, such as handling a message. A *state poll* is the task in which a replica
 //!   does whatever is due, such as sending heartbeats. See [`Task`](crate::raft::Task).
@@ -15,9 +15,8 @@
 //!   unrelated: it is Kafka's name for a node's replica together with its executor.
 //! - An *event* is something that the simulation has scheduled: a message arrives, a timer fires, a task becomes due,
 //!   or work ends.
-//! - A [`Command`] is an intervention by the user, such as crashing a node. An *action* is a command that has its
-//!   [place](Placed) in a run.
-//! - A *step* is one event or action, together with the tasks that it causes on one node at that instant. A step is
+//! - A [`Command`] is an intervention by the user, such as crashing a node. [`Placed`] adds its place in a run.
+//! - A *step* is one event or command, together with the tasks that it causes on one node at that instant. A step is
 //!   *open* while only some of those tasks have run.
 //! - A *position* is a point in a run: the number of completed steps, and the number of tasks run in the open step.
 //! - A *trace* lists what happened in one step. A *note* is an entry of a trace that explains a decision or an effect.

@@ -1,6 +1,6 @@
 //! The records of what happened in a simulation, from which the user interface builds its text and graphics.
 //!
-//! A *step* is one event or user action, together with the tasks that it causes on one node. Its *trace* is a list of
+//! A *step* is one event or user command, together with the tasks that it causes on one node. Its *trace* is a list of
 //! [`TraceEvent`]s: the message delivered, the tasks run, the messages sent, and so on. A trace contains no text, and
 //! the next step overwrites it, so it is cheap to record.
 //!
@@ -139,7 +139,7 @@ pub enum MarkKind {
         /// The offset after the last committed entry.
         end: u64,
     },
-    /// An action injected or repaired a fault.
+    /// A command injected or repaired a fault.
     Fault,
     /// A safety property was violated.
     Violation,

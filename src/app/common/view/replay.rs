@@ -46,7 +46,7 @@ impl Transition {
         let (task_event, checks) =
             (events.find(|event| matches!(event.kind, TraceEventKind::Task { .. })), replay.checks());
         // An action can make checks without running a task. The node is then the one at which the action took place.
-        let checked_action = replay.action().filter(|_| !checks.is_empty());
+        let checked_action = replay.command().filter(|_| !checks.is_empty());
         let node = task_event.map(|event| event.replica).or(checked_action.map(|action| action.place()));
         Some(Self { before: replay.start, node, checks })
     }

@@ -54,7 +54,7 @@ pub struct WhyState {
 }
 
 fn run_version(session: &Session) -> (u32, usize) {
-    (session.branch(), session.actions().len())
+    (session.branch(), session.commands().len())
 }
 
 /// Ends the URL parameter if the user has moved away from the moment of the question, so that the run stays at its own.
@@ -105,7 +105,7 @@ impl WhyState {
         let mut copy = parameter.ends_with(STAY_SUFFIX).then(|| session.clone());
         let session = copy.as_mut().unwrap_or(session);
         // A URL can name any position, so limit how far beyond the recorded run it can make the page simulate.
-        let last_known_step = session.actions().last().map_or(0, |placed| placed.step).max(session.position());
+        let last_known_step = session.commands().last().map_or(0, |placed| placed.step).max(session.position());
         if step != session.position() && step <= last_known_step + crate::cause::EVENTS_MAX {
             session.seek(step);
         }

@@ -37,7 +37,7 @@ pub fn open(fragment: &str) -> Option<Session> {
     // The sender of the link may have stepped back first. Replay to the end and return, so that the later steps are
     // listed too.
     let position = session.position();
-    session.seek(session.actions().len() as u64);
+    session.seek(session.commands().len() as u64);
     session.seek(position);
     // Reject a link whose replay differs from what was recorded.
     session.difference().is_none().then_some(session)
@@ -45,7 +45,7 @@ pub fn open(fragment: &str) -> Option<Session> {
 
 /// The inverse of [`open`].
 pub fn election_fragment(session: &Session) -> String {
-    if session.actions().is_empty() { String::new() } else { session.run().to_link() }
+    if session.commands().is_empty() { String::new() } else { session.run().to_link() }
 }
 
 /// The vote request or response that *Step* delivers. Responses come first, so that each vote is counted before the
@@ -110,7 +110,7 @@ pub fn undo(session: &mut Session) {
 
 /// Discards all steps, in a way that *Undo* reverses.
 pub fn restart(session: &mut Session) {
-    if !session.actions().is_empty() {
+    if !session.commands().is_empty() {
         // Add an undo entry that returns to this moment.
         session.mark_place();
         session.seek(0);

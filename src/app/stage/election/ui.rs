@@ -24,7 +24,7 @@ fn onclick(effect: Option<Effect>, on_effect: &Callback<Effect>) -> Option<Callb
 
 pub fn panel(&PanelContext { run, session, on_effect, .. }: &PanelContext<'_>) -> Html {
     let ElectionText { headline, explanation, instruction } = election_text(session);
-    let restart_effect = (!session.actions().is_empty()).then_some(Effect::RestartElection);
+    let restart_effect = (!session.commands().is_empty()).then_some(Effect::RestartElection);
     let sandbox_route = Route { fragment: session.run().to_link(), ..address::current().to_subject(Subject::Sandbox) };
     let watch_button = if run.playback.watched_moment().is_some() {
         let text = if run.playback.is_active() { label!("page-pause") } else { label!("page-continue") };

@@ -30,7 +30,7 @@ pub enum JointSet {
     New,
 }
 
-/// An action that restores communication between nodes.
+/// A command that restores communication between nodes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Repair {
     Start { down: ReplicaSet, paused: ReplicaSet },
@@ -137,6 +137,6 @@ pub struct Past<'a> {
     pub now_us: u64,
     /// The notable events, such as role changes and commits.
     pub marks: &'a [Mark],
-    /// The user's actions, each with the step and the time at which it was performed.
-    pub actions: &'a [Placed],
+    /// The user's commands, each with the step and the time at which it was performed.
+    pub commands: &'a [Placed],
 }

@@ -1,6 +1,6 @@
 //! Detects that a cluster makes no progress: it has no leader, keeps replacing its leader, or commits nothing.
 //!
-//! The evidence is the run's [marks](Mark), its list of notable events. Only the time since the user's last action
+//! The evidence is the run's [marks](Mark), its list of notable events. Only the time since the user's last command
 //! counts, because the cluster needs time to recover. Writes and reads do not restart that time.
 
 use super::diagnosis::{Past, Symptom};
@@ -26,9 +26,9 @@ pub(super) const fn is_election(mark: &Mark) -> bool {
 }
 
 impl<'a> Past<'a> {
-    /// The time of the user's last action other than a write or a read, such as a crash; 0 if there was none.
+    /// The time of the user's last command other than a write or a read, such as a crash; 0 if there was none.
     fn last_interference_us(self) -> u64 {
-        self.actions.iter().rfind(|action| !is_client_request(&action.command)).map_or(0, |action| action.at_us)
+        self.commands.iter().rfind(|placed| !is_client_request(&placed.command)).map_or(0, |placed| placed.at_us)
     }
 
     /// The marks of the period in which elections are counted.
@@ -53,9 +53,9 @@ fn led_until_recently(marks: &[Mark], recent_marks: &[Mark]) -> bool {
 fn has_waiting_request(sim: &Sim, past: Past<'_>, since_us: u64) -> bool {
     let is_commit = |mark: &&Mark| matches!(mark.kind, MarkKind::Committed { .. });
     let last_commit_us = past.marks.iter().rfind(is_commit).map_or(0, |mark| mark.at_us);
-    let later_actions = &past.actions[past.actions.partition_point(|action| action.at_us < last_commit_us)..];
+    let later_commands = &past.commands[past.commands.partition_point(|placed| placed.at_us < last_commit_us)..];
     let first_request_us =
-        later_actions.iter().find(|action| is_client_request(&action.command)).map_or(0, |action| action.at_us);
+        later_commands.iter().find(|placed| is_client_request(&placed.command)).map_or(0, |placed| placed.at_us);
     let leader_log = sim.leader().and_then(|(id, _)| sim.log(id));
     let has_uncommitted_entry = leader_log.is_some_and(|log| log.end_offset() > committed_end(sim));
     // `every_us` is the interval of a client's automatic writes, or 0 if it makes none. A client that writes at least

@@ -47,7 +47,7 @@ struct Failure {
 fn checksum(session: &Session) -> u32 {
     const CRC: crc::Crc<u32> = crc::Crc::<u32>::new(&crc::CRC_32_ISO_HDLC);
     let mut run = session.run().rewound();
-    run.commands = session.actions().iter().copied().filter(is_student_action).collect();
+    run.commands = session.commands().iter().copied().filter(is_student_action).collect();
     CRC.checksum(run.to_link().as_bytes())
 }
 
@@ -169,7 +169,7 @@ impl Attempt {
     /// action is left and waiting would not solve it.
     pub fn update_outcome(&mut self, session: &Session, is_paused: bool) -> Option<Outcome> {
         let (position, action_count) =
-            (session.position(), session.actions().iter().filter(|action| is_student_action(action)).count());
+            (session.position(), session.commands().iter().filter(|action| is_student_action(action)).count());
         // The attempt reopens if the student undoes an action, or rewinds to before both the failure and its obstacle.
         // If they ran out of actions, rewinding must also give one back.
         self.failure.take_if(|failure| {

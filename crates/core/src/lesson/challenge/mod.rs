@@ -155,20 +155,19 @@ impl Challenge {
     /// nothing else in the run can help. `None` if they cannot be replayed.
     pub fn replay(&self, run: &Run) -> Option<Outcome> {
         let mut session = self.start(self.setting_of(run)?, run.seed).filter(|_| self.seeds.contains(&run.seed))?;
-        for placed_action in run.commands.iter().filter(|placed_action| is_student_action(placed_action)) {
-            while session.position() < placed_action.step {
+        for placed in run.commands.iter().filter(|placed| is_student_action(placed)) {
+            while session.position() < placed.step {
                 let outcome = self.evaluate(&session);
                 if outcome.is_some() || !session.step_unseen() {
                     return outcome;
                 }
             }
             // The student may have acted in the middle of a step, after only some of its executor tasks had run.
-            while session.position() == placed_action.step
-                && session.sim().tasks_into() < placed_action.tasks
-                && session.step_task()
-            {}
-            session.set_playhead(placed_action.at_us);
-            session.act_without_undo(placed_action.command).ok()?;
+            while session.position() == placed.step && session.sim().tasks_into() < placed.tasks && session.step_task()
+            {
+            }
+            session.set_playhead(placed.at_us);
+            session.act_without_undo(placed.command).ok()?;
         }
         Some(self.play_to_end(&mut session))
     }
@@ -223,7 +222,7 @@ impl Challenge {
     /// Whether the student has acted, even in an earlier visit.
     #[must_use]
     pub fn has_begun(&self, session: &Session) -> bool {
-        session.actions().iter().any(is_student_action)
+        session.commands().iter().any(is_student_action)
     }
 
     /// How many more actions the student may take. `None` if there is no limit.
@@ -239,17 +238,15 @@ const fn is_uncounted(command: Command) -> bool {
 
 /// Whether the student took this action. `NumberEntries`, which gives the initial log entries their values, is
 /// excluded: it belongs to the setup, although it cannot be scheduled.
-pub fn is_student_action(placed_action: &Placed) -> bool {
-    !placed_action.is_planned && placed_action.command != Command::NumberEntries
+pub fn is_student_action(placed: &Placed) -> bool {
+    !placed.is_planned && placed.command != Command::NumberEntries
 }
 
 /// The student's actions up to the current position, with their times.
 fn manual_actions(session: &Session) -> impl Iterator<Item = (u64, Command)> {
-    let past_actions = session
-        .actions()
-        .iter()
-        .filter(|placed_action| is_student_action(placed_action) && placed_action.step < session.begun());
-    past_actions.map(|placed_action| (placed_action.at_us, placed_action.command))
+    let past_actions =
+        session.commands().iter().filter(|placed| is_student_action(placed) && placed.step < session.begun());
+    past_actions.map(|placed| (placed.at_us, placed.command))
 }
 
 fn actions_used(session: &Session) -> usize {

@@ -62,12 +62,12 @@ impl Challenge {
     /// anything, for example because the student has not provoked the election that the goal needs.
     pub(super) fn obstacle_position(&self, session: &Session) -> Option<u64> {
         // The student may have paused before the last action took effect.
-        let last_action_us = session.actions().iter().rfind(|action| is_student_action(action))?.at_us;
+        let last_action_us = session.commands().iter().rfind(|action| is_student_action(action))?.at_us;
         let session = &mut session.clone();
         self.play(session, last_action_us + self.turn_ms * 1_000);
         let required_decision = RequiredDecision::for_goal(&self.goal[self.unmet_check(session)?], session)?;
         let decisions =
-            Decision::since(session, session.actions().iter().find(|action| is_student_action(action))?.step);
+            Decision::since(session, session.commands().iter().find(|action| is_student_action(action))?.step);
         let obstacle_ranks = decisions.iter().enumerate().filter_map(|(index, (position, decision))| {
             // The candidate or leader that the decision affects. A vote is rejected by the voter, whose peer is the
             // candidate.

@@ -10,7 +10,7 @@ use crate::sim::{Command, Placed};
 /// A leader appends within this many steps of the command, or not at all.
 const APPEND_STEPS: u64 = 64;
 
-/// The offset and the first entry that an action has appended.
+/// The offset and the first entry that a command has appended.
 fn appended_entry(session: &Session, placed: &Placed) -> Option<(u64, Entry)> {
     let Command::Append { replica, key, value, count } = placed.command else { return None };
     let mut offset_and_entry = None;
@@ -28,8 +28,8 @@ fn appended_entry(session: &Session, placed: &Placed) -> Option<(u64, Entry)> {
 /// Whether a direct write from the step `first_step` onward is in no log and no snapshot any more.
 pub fn has_lost_direct_write(session: &Session, first_step: u64) -> bool {
     let sim = session.sim();
-    let actions = session.actions().iter().filter(|placed| (first_step..session.position()).contains(&placed.step));
-    actions.filter_map(|placed| appended_entry(session, placed)).any(|(offset, entry)| {
+    let commands = session.commands().iter().filter(|placed| (first_step..session.position()).contains(&placed.step));
+    commands.filter_map(|placed| appended_entry(session, placed)).any(|(offset, entry)| {
         sim.ids().filter_map(|id| sim.log(id).or_else(|| sim.disk_log(id))).all(|log| {
             // An entry before the start of the log is in a snapshot, which holds what was committed at that offset.
             let stored_entry =

@@ -36,7 +36,7 @@ pub(super) enum Prompt {
     Authored {
         correct_choice: Option<usize>,
     },
-    /// Make all conditions hold at once, with any actions.
+    /// Make all conditions hold at once, with any commands.
     Task(Vec<Condition>),
     Challenge(Box<Attempt>),
     /// Select the nodes of a majority.

@@ -31,7 +31,7 @@ pub enum Flaw {
     NoWinner,
 }
 
-/// Whether a leader will be elected or a write committed without any further action.
+/// Whether a leader will be elected or a write committed without any further command.
 fn recovers(sim: &Sim) -> bool {
     let (mut lookahead, current_leaders) = (sim.clone(), leaders(sim).collect::<Vec<_>>());
     while lookahead.next_due_us() <= sim.now_us() + RECOVERY_US && lookahead.step() {

@@ -5,7 +5,7 @@
 //!
 //! - A *design* is the protocol as far as it has been invented. It is simulated as Raft with some rules disabled or
 //!   changed.
-//! - An *attack* is a series of actions, such as bids, crashes and partitions, that is meant to expose a design's
+//! - An *attack* is a series of commands, such as bids, crashes and partitions, that is meant to expose a design's
 //!   [`Flaw`].
 //! - A [`Clip`] is a narrated excerpt of a recorded run. Every chapter opens with one.
 //! - A *trial* is the clip that plays when the student picks an answer, such as a repair, and shows whether it works.

@@ -110,7 +110,7 @@ fn status(sim: &Sim, value: u64) -> Status {
 #[must_use]
 pub fn bids(session: &Session) -> Vec<Bid> {
     let (mut groups, mut bids) = (Groups::default(), Vec::new());
-    for placed in session.actions() {
+    for placed in session.commands() {
         match placed.command {
             Command::Partition { groups: new_groups } => groups = new_groups,
             Command::Heal => groups = Groups::default(),

@@ -832,11 +832,11 @@ pub(in crate::scenario) fn run_out(run: &Run) -> wire::Scenario {
         digest,
     } = run;
     let placed = |placed_command: &Placed| {
-        let Placed { step, tasks, at_us, command: action, is_planned, check } = *placed_command;
-        let command = command_out(action);
+        let Placed { step, tasks, at_us, command, is_planned, check } = *placed_command;
+        let command = command_out(command);
         wire::Placed { step: Big(step), tasks, at_us: Big(at_us), command, is_planned, check }
     };
-    let plan = |&Plan { at_us, command: action }: &Plan| wire::Plan { at_us: Big(at_us), command: command_out(action) };
+    let plan = |&Plan { at_us, command }: &Plan| wire::Plan { at_us: Big(at_us), command: command_out(command) };
     let chapter = |Chapter { position, text, choices, right, hides_answer }: &Chapter| wire::Chapter {
         position: Big(*position),
         text: text.clone(),

@@ -10,7 +10,7 @@
 //! | `before_1_0` | Links and files of the preview release, which preceded 1.0 |
 //! | `bounds` | Limits on the length of lists |
 //!
-//! `docs/maintaining/development.md` says how to add a setting or an action. Any other change needs a new format, in a
+//! `docs/maintaining/development.md` says how to add a setting or a command. Any other change needs a new format, in a
 //! module beside this one.
 
 mod before_1_0;

@@ -18,7 +18,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
         Script::after_setup(production_raft(|raft| raft.rules.pre_vote = true), seed, challenge::OLD_BACKUP_SETUP)?;
     let commit_beat = script.beat_now();
     // The introduction shows the healthy cluster, so that the isolated node 3 is not taken for the restored one.
-    let partition = script.session.actions().iter().find(|action| matches!(action.command, Command::Partition { .. }));
+    let partition = script.session.commands().iter().find(|action| matches!(action.command, Command::Partition { .. }));
     let healthy_beat = Beat { position: partition.ok_or("the setup isolates node 3")?.step, ..Beat::default() };
     script.idle_briefly();
     claim(

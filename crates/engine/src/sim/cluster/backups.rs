@@ -1,6 +1,6 @@
 //! Restarts a node from a disk that has lost data: an earlier backup, or a log that is truncated at a damaged entry.
 //!
-//! Raft assumes that stable storage never loses data. These user actions show what happens when it does.
+//! Raft assumes that stable storage never loses data. These user commands show what happens when it does.
 
 use super::{Backup, Sim};
 use crate::raft::ReplicaId;

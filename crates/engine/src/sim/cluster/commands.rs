@@ -85,7 +85,7 @@ impl Sim {
     }
 
     /// Executes a validated command. Returns the node, if any, whose due tasks the caller must run in the same step.
-    /// With `None`, any due tasks run in later steps of their own. Saved runs locate their actions by step number, so
+    /// With `None`, any due tasks run in later steps of their own. Saved runs locate their commands by step number, so
     /// the value that each command returns must not change.
     pub(super) fn execute(&mut self, command: Command) -> Option<ReplicaId> {
         let affected = match command {

@@ -1,6 +1,6 @@
 //! Computes the *digests* of a simulation: hashes that show whether a replay has reproduced a run exactly.
 //!
-//! A user shares a run as a URL that holds its settings, its actions and parts of these hashes. Opening the URL replays
+//! A user shares a run as a URL that holds its settings, its commands and parts of these hashes. Opening the URL replays
 //! the run and compares them. Existing URLs therefore depend on the exact bytes that are hashed here, and on their
 //! order.
 
@@ -47,8 +47,8 @@ impl Sim {
         self.scratch.run_encoder.clear();
     }
 
-    /// The top byte of the [run digest](Digests::run). For each action, the URL of a shared run stores the value that
-    /// this byte had just after the action. A replay compares these bytes to find the action by which it has diverged.
+    /// The top byte of the [run digest](Digests::run). For each command, the URL of a shared run stores the value that
+    /// this byte had just after the command. A replay compares these bytes to find the command by which it has diverged.
     #[must_use]
     pub const fn check_byte(&self) -> u8 {
         self.run_digest.to_be_bytes()[0]

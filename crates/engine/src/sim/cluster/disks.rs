@@ -13,7 +13,7 @@
 //! has disabled a persistence rule, and a KRaft observer (non-voter) that is configured not to flush.
 //!
 //! A periodic sync is not scheduled as an event. It is performed lazily, just before the simulation processes the first
-//! event or user action at or after its due time. The result is the same as syncing on time, because nothing can write
+//! event or user command at or after its due time. The result is the same as syncing on time, because nothing can write
 //! to the disk between steps.
 
 use super::nodes::StopCause;

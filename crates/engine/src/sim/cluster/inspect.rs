@@ -100,7 +100,7 @@ impl Sim {
         self.time.now_us()
     }
 
-    /// The number of completed [steps](crate::sim#terms), one for each event or user action so far.
+    /// The number of completed [steps](crate::sim#terms), one for each event or user command so far.
     #[must_use]
     pub const fn steps(&self) -> u64 {
         self.steps

@@ -145,7 +145,7 @@ impl Clone for Scratch {
 
 /// A simulated cluster: its nodes, its clients, its network and its clock.
 ///
-/// [`step`](Self::step) runs the next event, and [`perform`](Self::perform) applies a user's action. See the
+/// [`step`](Self::step) runs the next event, and [`perform`](Self::perform) applies a user's command. See the
 /// [terms](crate::sim#terms).
 #[derive(Clone, Debug)]
 pub struct Sim {

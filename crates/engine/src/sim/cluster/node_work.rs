@@ -81,7 +81,7 @@ impl Sim {
         }
     }
 
-    /// The actions that reproduce each node's current disk settings and stall in a new cluster that starts with the
+    /// The commands that reproduce each node's current disk settings and stall in a new cluster that starts with the
     /// same [`extensions`](Self::extensions).
     #[must_use]
     pub fn extension_changes(&self) -> Vec<Command> {

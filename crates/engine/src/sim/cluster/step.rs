@@ -1,7 +1,7 @@
 //! The simulation's main loop: advances the clock to the next event and runs it.
 //!
 //! Each node has an *executor*, a queue of *tasks* such as "handle this message" or "apply the committed entries". A
-//! *step* is one event (a message arrives, a timer fires) or one user action, together with all tasks that it causes on
+//! *step* is one event (a message arrives, a timer fires) or one user command, together with all tasks that it causes on
 //! that node at that instant. For example, one step delivers an AppendEntries request, handles it and applies the newly
 //! committed entries. The clock jumps from one step to the next.
 //!

@@ -1,18 +1,18 @@
 //! Records a simulation run, so that the user can rewind it and continue from any earlier point.
 //!
-//! A run advances in *steps*, each of which is one event or one user action. A *position* is a pair: the number of
+//! A run advances in *steps*, each of which is one event or one user command. A *position* is a pair: the number of
 //! completed steps, and the number of [tasks](crate::sim#terms) that have run in the next, unfinished step.
 //!
-//! The simulation is deterministic, so a history stores only the user's actions and occasional *checkpoints*, which are
+//! The simulation is deterministic, so a history stores only the user's commands and occasional *checkpoints*, which are
 //! clones of the simulation. To *seek* to a position, it restores the nearest earlier checkpoint and replays from
 //! there. At first, a checkpoint is taken every [`SPACING`] steps. When there are more than [`CHECKPOINTS_MAX`], every
 //! second one is dropped and the spacing doubles. Clones of a history share their checkpoints, so it is cheap to clone
 //! one and try an alternative continuation.
 //!
-//! An action is in one of three lists:
+//! A command is in one of three lists:
 //!
-//! - A *recorded* action has a position, at which every replay performs it.
-//! - A *plan*, or *scheduled action*, has a time instead. It waits until then, and becomes recorded when it runs.
+//! - A *recorded* command has a position, at which every replay performs it.
+//! - A *plan*, or *scheduled command*, has a time instead. It waits until then, and becomes recorded when it runs.
 //! - A plan is *skipped* if it is impossible at its time, such as crashing a node that is already down. Skipping a plan
 //!   does not count as a step. A saved run lists skipped and waiting plans together, so a replay tries each skipped
 //!   plan again, with the same result.
@@ -21,7 +21,7 @@
 //!
 //! # Invariants
 //!
-//! No waiting plan runs until all recorded actions have been performed, even if the plan's time has passed.
+//! No waiting plan runs until all recorded commands have been performed, even if the plan's time has passed.
 
 use super::cluster::Sim;
 use super::command::{Command, CommandError, Placed, Plan};
@@ -34,7 +34,7 @@ use std::sync::Arc;
 const SPACING: u64 = 512;
 const CHECKPOINTS_MAX: usize = 2_000;
 
-/// A simulation that can be rewound to any earlier [position](crate::sim#terms). It records the user's actions, and
+/// A simulation that can be rewound to any earlier [position](crate::sim#terms). It records the user's commands, and
 /// replays them from periodic copies of the simulation.
 #[derive(Clone, Debug)]
 pub struct History {
@@ -46,17 +46,17 @@ pub struct History {
     spacing: u64,
     /// The state before the last step that a seek replayed, so that callers can see what that step changed.
     previous_state: Option<Arc<Sim>>,
-    /// The recorded actions, ordered by position.
-    actions: Vec<Placed>,
-    /// How many of `actions` have been performed at the current position.
+    /// The recorded commands, ordered by position.
+    commands: Vec<Placed>,
+    /// How many of `commands` have been performed at the current position.
     performed: usize,
     /// The plans that have not run or been skipped yet, ordered by time.
     plans: VecDeque<Plan>,
     /// The skipped plans, each with the number of steps that had completed when it was rejected, and the reason.
     skipped: Vec<(u64, Plan, CommandError)>,
-    /// The highest number of completed steps that the run has reached since the last new action.
+    /// The highest number of completed steps that the run has reached since the last new command.
     furthest_step: u64,
-    /// The latest time that the run has reached since the last new action, in global microseconds.
+    /// The latest time that the run has reached since the last new command, in global microseconds.
     furthest_us: u64,
     marks: Vec<Mark>,
     /// The last step whose marks are in `marks`. A replay of that step or an earlier one adds none.
@@ -71,17 +71,17 @@ fn rejection(sim: &Sim, plan: &Plan) -> Option<CommandError> {
 }
 
 impl History {
-    /// A history that starts with the new cluster `sim`. As the run advances, the history performs each of `actions` at
+    /// A history that starts with the new cluster `sim`. As the run advances, the history performs each of `commands` at
     /// its position and each of `plans` at its time.
     #[must_use]
-    pub fn starting_from(sim: Sim, actions: Vec<Placed>, mut plans: Vec<Plan>) -> Self {
+    pub fn starting_from(sim: Sim, commands: Vec<Placed>, mut plans: Vec<Plan>) -> Self {
         plans.sort_by_key(|plan| plan.at_us);
         Self {
             checkpoints: vec![Arc::new(sim.clone())],
             spacing: SPACING,
             previous_state: None,
             sim,
-            actions,
+            commands,
             performed: 0,
             plans: plans.into(),
             skipped: Vec::new(),
@@ -99,13 +99,13 @@ impl History {
         &self.sim
     }
 
-    /// The recorded actions, including those after the current position.
+    /// The recorded commands, including those after the current position.
     #[must_use]
-    pub fn actions(&self) -> &[Placed] {
-        &self.actions
+    pub fn commands(&self) -> &[Placed] {
+        &self.commands
     }
 
-    /// The scheduled actions that have not run or been skipped yet, ordered by time.
+    /// The scheduled commands that have not run or been skipped yet, ordered by time.
     #[must_use]
     pub fn scheduled(&self) -> &[Plan] {
         // The deque is always contiguous: it is built in one piece, and `schedule` makes it contiguous again after a
@@ -115,35 +115,35 @@ impl History {
         all
     }
 
-    /// The scheduled actions that the cluster has rejected up to the current position, with the reasons.
+    /// The scheduled commands that the cluster has rejected up to the current position, with the reasons.
     pub fn skipped(&self) -> impl Iterator<Item = (Plan, CommandError)> {
         let current_step = self.sim.steps();
         self.skipped.iter().filter(move |&&(step, ..)| step <= current_step).map(|&(_, plan, error)| (plan, error))
     }
 
-    /// The scheduled actions that are due by `at_us` and are impossible in the current state, with the reasons. The
-    /// list ends before the first action that is possible, and is empty while recorded actions remain to be replayed.
+    /// The scheduled commands that are due by `at_us` and are impossible in the current state, with the reasons. The
+    /// list ends before the first command that is possible, and is empty while recorded commands remain to be replayed.
     pub fn about_to_skip(&self, at_us: u64) -> impl Iterator<Item = (Plan, CommandError)> {
-        let is_replay_finished = self.performed == self.actions.len();
+        let is_replay_finished = self.performed == self.commands.len();
         let due = self.plans.iter().take_while(move |plan| is_replay_finished && plan.at_us <= at_us);
         due.map_while(|plan| Some((*plan, rejection(&self.sim, plan)?)))
     }
 
-    /// The scheduled actions to store when the run is saved: both skipped and waiting ones, ordered by time.
+    /// The scheduled commands to store when the run is saved: both skipped and waiting ones, ordered by time.
     ///
-    /// A skipped action is omitted if a replay would wrongly perform it. That can happen if the skipped action has the
-    /// same time as the last recorded action. The original run tried the skipped action first, but a replay tries it
+    /// A skipped command is omitted if a replay would wrongly perform it. That can happen if the skipped command has the
+    /// same time as the last recorded command. The original run tried the skipped command first, but a replay tries it
     /// second, when it may have become possible.
     #[must_use]
     pub fn all_scheduled(&self) -> Vec<Plan> {
         let mut skipped = self.skipped.clone();
-        if let Some(last) = self.actions.last() {
-            let was_skipped_at_last_action =
+        if let Some(last) = self.commands.last() {
+            let was_skipped_at_last_command =
                 |&(step, plan, _): &(u64, Plan, CommandError)| step <= last.step && plan.at_us >= last.at_us;
-            if skipped.iter().any(was_skipped_at_last_action) {
+            if skipped.iter().any(was_skipped_at_last_command) {
                 self.visit(last.step + 1, last.step + 1, |after, _| {
                     skipped.retain(|entry @ (_, plan, _)| {
-                        !was_skipped_at_last_action(entry) || rejection(after, plan).is_some()
+                        !was_skipped_at_last_command(entry) || rejection(after, plan).is_some()
                     });
                 });
             }
@@ -161,7 +161,7 @@ impl History {
     }
 
     /// The end of the run: the highest number of completed steps that it has reached. Rewinding does not lower this
-    /// number. A new action after a rewind can, because it discards the later steps.
+    /// number. A new command after a rewind can, because it discards the later steps.
     #[must_use]
     pub const fn end(&self) -> u64 {
         self.furthest_step
@@ -173,24 +173,24 @@ impl History {
         self.furthest_us
     }
 
-    /// The recorded action that is to be performed at the current position, if there is one.
+    /// The recorded command that is to be performed at the current position, if there is one.
     #[must_use]
-    pub fn next_action(&self) -> Option<Placed> {
+    pub fn next_command(&self) -> Option<Placed> {
         let position = (self.sim.steps(), self.sim.tasks_into());
-        self.actions.get(self.performed).copied().filter(|placed| (placed.step, placed.tasks) == position)
+        self.commands.get(self.performed).copied().filter(|placed| (placed.step, placed.tasks) == position)
     }
 
-    /// Whether the next recorded action is in the middle of the open or next step, so that some of that step's tasks
+    /// Whether the next recorded command is in the middle of the open or next step, so that some of that step's tasks
     /// must run before it.
-    fn has_action_within_step(&self) -> bool {
+    fn has_command_within_step(&self) -> bool {
         let (steps, tasks) = (self.sim.steps(), self.sim.tasks_into());
-        self.actions.get(self.performed).is_some_and(|placed| placed.step == steps && placed.tasks > tasks)
+        self.commands.get(self.performed).is_some_and(|placed| placed.step == steps && placed.tasks > tasks)
     }
 
-    /// The scheduled action that the next step will perform, if any. Actions that will be skipped do not count.
+    /// The scheduled command that the next step will perform, if any. Commands that will be skipped do not count.
     #[must_use]
     pub fn next_scheduled(&self) -> Option<Plan> {
-        if self.plans.is_empty() || self.performed < self.actions.len() || self.sim.tasks_into() > 0 {
+        if self.plans.is_empty() || self.performed < self.commands.len() || self.sim.tasks_into() > 0 {
             return None;
         }
         let event_us = self.sim.next_due_us();
@@ -198,19 +198,19 @@ impl History {
         due.find(|plan| rejection(&self.sim, plan).is_none()).copied()
     }
 
-    /// Whether no recorded action and no plan is still to come.
-    fn has_no_future_actions(&self) -> bool {
-        self.performed == self.actions.len() && self.plans.is_empty()
+    /// Whether no recorded command and no plan is still to come.
+    fn has_no_future_commands(&self) -> bool {
+        self.performed == self.commands.len() && self.plans.is_empty()
     }
 
-    /// The time of the next step, in global microseconds. That step is the recorded action at the current position, if
+    /// The time of the next step, in global microseconds. That step is the recorded command at the current position, if
     /// there is one. Otherwise it is a due plan or, failing that, the next event.
     #[must_use]
     pub fn next_due_us(&self) -> u64 {
-        if self.has_no_future_actions() {
+        if self.has_no_future_commands() {
             return self.sim.next_due_us();
         }
-        match (self.next_action(), self.next_scheduled()) {
+        match (self.next_command(), self.next_scheduled()) {
             (Some(placed), _) => placed.at_us,
             (None, Some(plan)) => plan.at_us.max(self.sim.now_us()),
             (None, None) => self.sim.next_due_us(),
@@ -223,11 +223,11 @@ impl History {
             return;
         }
         let end_us = self.next_due_us().saturating_add(1);
-        match self.actions[self.performed..].last() {
+        match self.commands[self.performed..].last() {
             None => self.skip_rejected(0, end_us),
-            // Recorded actions remain to be replayed, and no plan may run before the last of them. A plan is still
+            // Recorded commands remain to be replayed, and no plan may run before the last of them. A plan is still
             // checked when the replay reaches its time, so that an impossible one is skipped as in the original run. A
-            // plan that is still in the list when the clock passes its time waits until the last recorded action has
+            // plan that is still in the list when the clock passes its time waits until the last recorded command has
             // run.
             Some(last) => self.skip_rejected(self.sim.now_us(), end_us.min(last.at_us)),
         }
@@ -246,44 +246,44 @@ impl History {
         self.plans.drain(first..first + count);
     }
 
-    /// If the next step is a plan, moves it to the recorded actions.
+    /// If the next step is a plan, moves it to the recorded commands.
     fn record_due_plan(&mut self) {
         self.skip_rejected_plans();
         if let Some(plan) = self.next_scheduled() {
             self.plans.pop_front();
             let placed = Placed::manual(self.sim.steps(), plan.at_us.max(self.sim.now_us()), plan.command);
-            self.actions.push(Placed { is_planned: true, ..placed });
+            self.commands.push(Placed { is_planned: true, ..placed });
         }
     }
 
-    /// Runs one step: the action recorded at the current position, a due plan or the next event. If an action is
-    /// recorded in the middle of the step, this call stops just before that action, and the next call performs it.
-    /// Returns false if no action, plan or event is left to run.
+    /// Runs one step: the command recorded at the current position, a due plan or the next event. If a command is
+    /// recorded in the middle of the step, this call stops just before that command, and the next call performs it.
+    /// Returns false if no command, plan or event is left to run.
     ///
     /// # Errors
-    /// [`CommandError`] if a recorded action cannot be executed at its position. The run stops before that action.
+    /// [`CommandError`] if a recorded command cannot be executed at its position. The run stops before that command.
     pub fn step(&mut self) -> Result<bool, CommandError> {
         let steps_before = self.sim.steps();
-        while self.has_action_within_step() {
+        while self.has_command_within_step() {
             if !self.step_task()? {
                 return Ok(false);
             }
             if self.sim.steps() > steps_before {
-                // The step had fewer tasks than the action's position requires.
+                // The step had fewer tasks than the command's position requires.
                 return Err(CommandError::NoSuchEvent);
             }
-            if self.next_action().is_some() {
+            if self.next_command().is_some() {
                 return Ok(true);
             }
         }
         if !self.plans.is_empty() {
             self.record_due_plan();
         }
-        match self.next_action() {
+        match self.next_command() {
             Some(placed) => {
                 let interrupted_marks = self.marks_of_open_step();
                 self.sim.perform(placed)?;
-                self.actions[self.performed].check = Some(self.sim.check_byte());
+                self.commands[self.performed].check = Some(self.sim.check_byte());
                 self.performed += 1;
                 if self.sim.steps() > self.marked_step {
                     self.marks.extend(interrupted_marks);
@@ -299,13 +299,13 @@ impl History {
         Ok(true)
     }
 
-    /// Runs a single task of the open or next step. If a recorded action or a plan is due, performs that instead.
-    /// Returns false if no action, plan or event is left to run.
+    /// Runs a single task of the open or next step. If a recorded command or a plan is due, performs that instead.
+    /// Returns false if no command, plan or event is left to run.
     ///
     /// # Errors
     /// As with [`step`](Self::step).
     pub fn step_task(&mut self) -> Result<bool, CommandError> {
-        if self.next_action().is_some() || self.next_scheduled().is_some() {
+        if self.next_command().is_some() || self.next_scheduled().is_some() {
             return self.step();
         }
         self.skip_rejected_plans();
@@ -341,14 +341,14 @@ impl History {
         }
     }
 
-    /// Discards the recorded actions after the current position. Those that came from plans are scheduled again.
-    fn discard_later_actions(&mut self) {
+    /// Discards the recorded commands after the current position. Those that came from plans are scheduled again.
+    fn discard_later_commands(&mut self) {
         // Plans that were skipped at or after the current position are scheduled again too, because they may succeed if
         // the run continues differently. In an open step, those skipped before that step began stay skipped.
         let steps_begun = self.sim.steps() + u64::from(self.sim.tasks_into() > 0);
         let skipped =
             self.skipped.extract_if(.., |&mut (step, ..)| step >= steps_begun).map(|(step, plan, _)| (step, plan));
-        let planned = self.actions.drain(self.performed..).filter(|placed| placed.is_planned);
+        let planned = self.commands.drain(self.performed..).filter(|placed| placed.is_planned);
         let executed = planned.map(|placed| (placed.step, Plan { at_us: placed.at_us, command: placed.command }));
         let waiting = self.plans.iter().map(|&plan| (u64::MAX, plan));
         let mut all: Vec<(u64, Plan)> = skipped.chain(executed).chain(waiting).collect();
@@ -357,7 +357,7 @@ impl History {
         self.plans = all.into_iter().map(|(_, plan)| plan).collect();
     }
 
-    /// Schedules an action, whose time must not be in the past. The run after the current position is discarded, as by
+    /// Schedules a command, whose time must not be in the past. The run after the current position is discarded, as by
     /// [`forget_ahead`](Self::forget_ahead).
     pub fn schedule(&mut self, plan: Plan) {
         self.forget_ahead();
@@ -365,7 +365,7 @@ impl History {
         self.plans.make_contiguous().sort_by_key(|plan| plan.at_us);
     }
 
-    /// Cancels a scheduled action.
+    /// Cancels a scheduled command.
     pub fn unschedule(&mut self, plan: Plan) {
         if let Some(index) = self.plans.iter().position(|&known| known == plan) {
             self.plans.remove(index);
@@ -389,29 +389,29 @@ impl History {
         }
     }
 
-    /// Discards the run after the current position: its marks, its checkpoints and the actions that the user performed
-    /// directly. Scheduled actions are kept, and those that ran or were skipped in the discarded part are scheduled
+    /// Discards the run after the current position: its marks, its checkpoints and the commands that the user performed
+    /// directly. Scheduled commands are kept, and those that ran or were skipped in the discarded part are scheduled
     /// again.
     pub fn forget_ahead(&mut self) {
-        self.discard_later_actions();
+        self.discard_later_commands();
         self.truncate(self.sim.steps());
     }
 
-    /// Performs a new action and records it at the current position, ignoring `placed.step` and `placed.tasks`. The run
+    /// Performs a new command and records it at the current position, ignoring `placed.step` and `placed.tasks`. The run
     /// after the current position is discarded, as by [`forget_ahead`](Self::forget_ahead).
     ///
     /// # Errors
-    /// [`CommandError`] if the action cannot be executed. The history is then unchanged.
+    /// [`CommandError`] if the command cannot be executed. The history is then unchanged.
     pub fn perform(&mut self, placed: Placed) -> Result<(), CommandError> {
         let placed = Placed { step: self.sim.steps(), tasks: self.sim.tasks_into(), ..placed };
         let interrupted_marks = self.marks_of_open_step();
         self.sim.check_command(placed.at_us, &placed.command)?;
-        self.discard_later_actions();
-        // The action advances the clock to its own time. Impossible plans that are due before that time are skipped
+        self.discard_later_commands();
+        // The command advances the clock to its own time. Impossible plans that are due before that time are skipped
         // now, as they will be in a replay.
         self.skip_rejected(0, placed.at_us);
         self.sim.perform(placed)?;
-        self.actions.push(Placed { check: Some(self.sim.check_byte()), ..placed });
+        self.commands.push(Placed { check: Some(self.sim.check_byte()), ..placed });
         self.performed += 1;
         self.truncate(placed.step);
         self.marks.extend(interrupted_marks);
@@ -421,11 +421,11 @@ impl History {
     }
 
     /// Moves backward or forward to the position after `step` steps and `tasks` tasks of the next step. Stops early if
-    /// the run has no more actions or events. Also stops early if, before `tasks` tasks have run, the step ends or an
-    /// action is due.
+    /// the run has no more commands or events. Also stops early if, before `tasks` tasks have run, the step ends or an
+    /// command is due.
     ///
     /// # Errors
-    /// [`CommandError`] if a recorded action fails during the replay.
+    /// [`CommandError`] if a recorded command fails during the replay.
     pub fn seek(&mut self, step: u64, tasks: u32) -> Result<(), CommandError> {
         let usable = self.checkpoints.partition_point(|checkpoint| checkpoint.steps() <= step);
         let index = usable.saturating_sub(1);
@@ -438,7 +438,7 @@ impl History {
         if is_backward || checkpoint.steps() > self.sim.steps() {
             self.sim = Sim::clone(checkpoint);
             let restored_step = self.sim.steps();
-            self.performed = self.actions.partition_point(|placed| placed.step < restored_step);
+            self.performed = self.commands.partition_point(|placed| placed.step < restored_step);
             self.previous_state = None;
         }
         // Save `previous_state` at the start of the last step that the seek runs, whether in full or in part.
@@ -457,7 +457,7 @@ impl History {
         }
         while self.sim.steps() == step && self.sim.tasks_into() < tasks {
             self.skip_rejected_plans();
-            if self.next_action().is_some() || self.next_scheduled().is_some() || !self.sim.step_task() {
+            if self.next_command().is_some() || self.next_scheduled().is_some() || !self.sim.step_task() {
                 break;
             }
         }
@@ -471,15 +471,15 @@ impl History {
     pub fn visit(&self, first: u64, last: u64, mut visit: impl FnMut(&Sim, &[TraceEvent])) {
         let usable = self.checkpoints.partition_point(|checkpoint| checkpoint.steps() < first.max(1));
         let start = &self.checkpoints[usable.saturating_sub(1)];
-        // The copy needs no plans, because those that ran are among the recorded actions. The `u64::MAX` values prevent
+        // The copy needs no plans, because those that ran are among the recorded commands. The `u64::MAX` values prevent
         // the copy from taking checkpoints and collecting marks.
-        let actions = &self.actions[self.actions.partition_point(|placed| placed.step < start.steps())..];
+        let commands = &self.commands[self.commands.partition_point(|placed| placed.step < start.steps())..];
         let mut copy = Self {
             sim: Sim::clone(start),
             checkpoints: vec![Arc::clone(start)],
             spacing: u64::MAX,
             previous_state: None,
-            actions: actions[..actions.partition_point(|placed| placed.step <= last)].to_vec(),
+            commands: commands[..commands.partition_point(|placed| placed.step <= last)].to_vec(),
             performed: 0,
             plans: VecDeque::new(),
             skipped: Vec::new(),
@@ -550,8 +550,8 @@ impl History {
         }));
     }
 
-    /// The marks for the part of an unfinished step that has run. They must be collected before an action interrupts
-    /// the step, because the action clears the trace.
+    /// The marks for the part of an unfinished step that has run. They must be collected before a command interrupts
+    /// the step, because the command clears the trace.
     fn marks_of_open_step(&self) -> Vec<Mark> {
         if self.sim.tasks_into() == 0 { Vec::new() } else { self.marks_of(self.sim.steps() + 1) }
     }
@@ -591,7 +591,7 @@ impl History {
     /// Moves to the last position at or before `at_us` (global microseconds), but not beyond the end of the run.
     ///
     /// # Errors
-    /// [`CommandError`] if a recorded action fails during the replay.
+    /// [`CommandError`] if a recorded command fails during the replay.
     pub fn seek_time(&mut self, at_us: u64) -> Result<(), CommandError> {
         let usable = self.checkpoints.partition_point(|checkpoint| checkpoint.now_us() <= at_us);
         let start = self.checkpoints[usable.saturating_sub(1)].steps();

@@ -11,7 +11,7 @@ pub const HISTORY_EVENTS_MAX: usize = 4_000;
 /// If an action interrupted the step that ends at `position`, the step's trace has only that action. This replays the
 /// tasks that ran before it.
 fn interrupted_events(session: &Session, position: u64) -> Option<Vec<TraceEvent>> {
-    let actions = session.actions();
+    let actions = session.commands();
     let action = actions[actions.binary_search_by_key(&position, |action| action.step + 1).ok()?];
     if action.tasks == 0 || position > session.position() {
         return None;

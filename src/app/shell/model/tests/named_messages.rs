@@ -135,7 +135,7 @@ fn no_cross_stands_on_a_working_link_unless_the_script_dropped_that_message() {
     assert_at_every_beat(|page| {
         let session = page.session()?;
         let was_dropped = |id| {
-            let mut commands = session.actions().iter().map(|action| action.command);
+            let mut commands = session.commands().iter().map(|action| action.command);
             commands
                 .any(|command| matches!(command, Command::Drop { from, to, number, .. } if (from, to, number) == id))
         };

@@ -230,7 +230,7 @@ fn compared_branches_keep_their_names_and_no_name_is_in_the_query() {
             recipient.reload();
         }
         let run = crate::scenario::Run::from_link(link.split_once('#').unwrap().1).unwrap().unwrap();
-        assert_eq!(run.commands, sender.page().session().unwrap().actions());
+        assert_eq!(run.commands, sender.page().session().unwrap().commands());
     }
 }
 

@@ -79,7 +79,7 @@ fn an_action_during_a_skip_survives_its_failure() {
     tab.send(Effect::Playback(PlaybackMsg::Until(Condition::Leaders(2))));
     tab.play(Effect::perform([Command::Crash { replica: ReplicaId(0), keep_unflushed: false }]));
     let after = tab.page().session().unwrap();
-    assert_eq!((after.actions().len(), after.length()), (1, session.position() + 1));
+    assert_eq!((after.commands().len(), after.length()), (1, session.position() + 1));
 }
 
 #[test]

@@ -20,7 +20,7 @@ const PLAY_OR_PAUSE: Effect = Effect::Playback(PlaybackMsg::PlayPause);
 fn check_solution(mut visit: Visit, name: &str) {
     let mut solution = visit.page.context().challenge_attempt().unwrap().solution().unwrap();
     let (start, end) = (solution.position(), solution.length());
-    let actions = solution.actions().iter().filter(|action| !action.is_planned && action.step >= start);
+    let actions = solution.commands().iter().filter(|action| !action.is_planned && action.step >= start);
     let action_ends: Vec<_> = actions.map(|action| action.step + 1).collect();
     let stride = (end - start) / 12 + 1;
     let positions = action_ends.first().copied().unwrap_or(start + 1)..end;
@@ -69,7 +69,7 @@ fn forward_goes_to_the_verdict_of_every_right_move_while_it_plays_or_is_paused()
         }
         let mut visit = Visit::at_challenge(&lesson.name);
         let mut solution = visit.page.context().challenge_attempt().unwrap().solution().unwrap();
-        let last_action = solution.actions().iter().rfind(|action| is_student_action(action));
+        let last_action = solution.commands().iter().rfind(|action| is_student_action(action));
         let Some(after_last_action) = last_action.map(|action| action.step + 1) else { continue };
         solution.seek(after_last_action);
         visit.page.control().continue_attempt(solution.detached());
@@ -126,7 +126,7 @@ fn a_membership_change_is_praised_only_once_it_is_committed() {
     let mut visit = Visit::new("");
     visit.begin("replace-a-controller", 2, 0);
     let script = visit.page.lesson_player.course().unwrap().open().unwrap();
-    let removal = script.actions().iter().find(|action| action.step >= script.position()).unwrap().command;
+    let removal = script.commands().iter().find(|action| action.step >= script.position()).unwrap().command;
     visit.send(Effect::Perform(vec![removal]));
     assert_eq!((visit.is_solved(), visit.card().text.plain(&[]).as_str()), (true, WATCH));
     visit.send(PLAY_OR_PAUSE);

@@ -357,7 +357,7 @@ impl LessonChapter<'_> {
                 );
             }
             // Once the student has also acted on the cluster, the setting alone no longer explains the result.
-            let has_acted = self.session.actions().iter().any(is_student_action);
+            let has_acted = self.session.commands().iter().any(is_student_action);
             match challenge_text.wrong_settings.get(attempt.setting_index) {
                 Some(remark) if !remark.is_empty() && !has_acted => reason.clone_from(remark),
                 _ if attempt.obstacle_position() == Some(self.session.position()) => {

@@ -46,7 +46,7 @@ pub fn unmet_goal_text(attempt: &Attempt, wording: &ChallengeWording, session: &
 
 /// Names the student's latest action, or the election that followed it, before saying what is `missing`.
 pub fn progress_text(session: &Session, missing: &str) -> String {
-    let last_action = session.actions().iter().rfind(|action| !action.is_planned && action.step < session.position());
+    let last_action = session.commands().iter().rfind(|action| !action.is_planned && action.step < session.position());
     match latest_action_or_win(session).zip(last_action) {
         Some((milestone, action)) if milestone.position > action.step => {
             language().join_texts(&label!("lessons-so-far", step = milestone.name), missing)

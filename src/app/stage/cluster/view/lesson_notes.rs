@@ -33,7 +33,7 @@ fn has_just_timed_out(session: &Session, id: ReplicaId) -> bool {
 }
 
 fn restart_note(session: &Session, id: ReplicaId) -> Option<String> {
-    let mut past_actions = session.actions().iter().rev().skip_while(|action| action.step >= session.position());
+    let mut past_actions = session.commands().iter().rev().skip_while(|action| action.step >= session.position());
     past_actions.find_map(|action| match action.command {
         Command::Restart { replica, is_wiped: true } if replica == id => Some(label!("node-disk-lost")),
         Command::Restart { replica, .. } if replica == id => {

@@ -143,7 +143,7 @@ const RECENT_ACTIONS_MAX: usize = 30;
 
 /// Whether a recent action delayed a message, swapped it with another one, or created it as a duplicate.
 fn was_manipulated(session: &Session, flight_name: FlightName) -> bool {
-    session.actions().iter().rev().take(RECENT_ACTIONS_MAX).any(|action| match action.command {
+    session.commands().iter().rev().take(RECENT_ACTIONS_MAX).any(|action| match action.command {
         Command::Delay { from, to, number, is_copy, .. } => (from, to, number, is_copy) == flight_name,
         Command::Duplicate { from, to, number, .. } => (from, to, number, true) == flight_name,
         Command::Swap { one, other } => [one, other].contains(&flight_name),
@@ -155,7 +155,7 @@ fn was_manipulated(session: &Session, flight_name: FlightName) -> bool {
 /// no longer than until they would have arrived.
 fn dropped_flights(session: &Session) -> impl Iterator<Item = Flight> {
     let now_us = session.playhead_us();
-    let past_actions = session.actions().iter().rev().skip_while(|action| action.step >= session.position());
+    let past_actions = session.commands().iter().rev().skip_while(|action| action.step >= session.position());
     // Walk back through the actions and the steps together: past a new wall, and then over the drops.
     let latest_actions =
         past_actions.zip((0..session.position()).rev()).take_while(|(action, step)| action.step == *step);

@@ -82,7 +82,7 @@ pub(super) fn direct_receipt(session: &Session, placed: Placed, node: ReplicaId,
 /// How many commands of a kind lie between `placed` and the present.
 pub(super) fn count_later_commands(session: &Session, placed: Placed, is_wanted: impl Fn(Command) -> bool) -> usize {
     let later_actions =
-        session.actions().iter().filter(|action| (placed.step + 1..session.position()).contains(&action.step));
+        session.commands().iter().filter(|action| (placed.step + 1..session.position()).contains(&action.step));
     later_actions.map(|action| action.command).filter(|&command| is_wanted(command)).count()
 }
 

@@ -22,7 +22,7 @@ const LISTED_REQUESTS_MAX: usize = 4;
 
 /// The commands up to the present, newest first.
 fn past_commands(session: &Session) -> impl Iterator<Item = Placed> {
-    session.actions().iter().rev().skip_while(|action| action.step >= session.position()).copied()
+    session.commands().iter().rev().skip_while(|action| action.step >= session.position()).copied()
 }
 
 /// A value that no write has had, not even one that is scheduled, waits in a batch or has left every log.
@@ -156,7 +156,7 @@ fn last_receipt(session: &Session) -> Option<RequestReceipt> {
 
 /// Whether the last request already had the status of its `receipt` before the user's last move.
 fn predates_last_move(session: &Session, receipt: &RequestReceipt) -> bool {
-    let last_move = session.past_actions().iter().rfind(|action| starts_something(action.command));
+    let last_move = session.past_commands().iter().rfind(|action| starts_something(action.command));
     let Some((request, last_move)) = past_commands(session).find(is_request).zip(last_move) else {
         return false;
     };

@@ -95,7 +95,7 @@ pub fn finish_lost_arrows(scene: &mut Scene, session: &Session) {
 
 /// Keeps all recently dropped messages in the picture. A lesson's two runs may differ in nothing else.
 pub fn keep_recent_drops(scene: &mut Scene, session: &Session) {
-    let past_actions = session.actions().iter().filter(|action| action.step < session.position());
+    let past_actions = session.commands().iter().filter(|action| action.step < session.position());
     let recent_actions = past_actions.filter(|action| action.at_us + RECENT_DROP_US > session.playhead_us());
     for flight in recent_actions.filter_map(|action| dropped_flight(session, action)) {
         scene.flights.retain(|other| other.id() != flight.id());

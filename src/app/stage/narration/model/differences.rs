@@ -42,7 +42,7 @@ pub fn side_headlines(run: RunContext<'_>) -> Option<[String; 2]> {
 /// Names the first move that only one of two branches has, once that has been reached.
 fn parting_of_branches(session: &Session, compared_run: &ComparedRun) -> Option<String> {
     let position = compared_run.parting_position(session).filter(|&position| position <= session.position())?;
-    let name_in = |branch: &Session| Some(series_name(branch, series_at(branch.actions(), position)?));
+    let name_in = |branch: &Session| Some(series_name(branch, series_at(branch.commands(), position)?));
     Some(label!("comparison-branches-part", name = name_in(session).or_else(|| name_in(compared_run.session()))?))
 }
 

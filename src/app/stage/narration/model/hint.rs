@@ -26,7 +26,7 @@ pub struct FollowedHints {
 impl FollowedHints {
     /// Adds what a run shows, so that a reload does not bring a hint back.
     fn with_run(self, session: &Session) -> Self {
-        let mut commands = session.actions().iter().map(|action| action.command);
+        let mut commands = session.commands().iter().map(|action| action.command);
         let is_delivery = |command| matches!(command, Command::RunNow { event: EventName::Delivery { .. } });
         Self {
             has_handled_message: self.has_handled_message || commands.any(is_delivery),

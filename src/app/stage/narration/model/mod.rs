@@ -53,7 +53,7 @@ pub fn idle_time(run: RunContext<'_>) -> Option<String> {
 pub fn spoken_move(run: RunContext<'_>) -> Option<String> {
     let is_named = run.is_after_move() && !run.is_after_round() && !run.view_state.is_protocol_view;
     let session = run.session.filter(|_| is_named && !run.playback.is_active())?;
-    Some(series_name(session, series_at(session.actions(), session.position())?))
+    Some(series_name(session, series_at(session.commands(), session.position())?))
 }
 
 /// Says that a message that the user has delivered has found its receiver down.
@@ -111,7 +111,7 @@ fn detailed_line(run: RunContext<'_>, session: &Session) -> Sentence {
 
 /// Whether an event since the last action is worth a sentence, other than the one that the headline reports.
 fn has_other_event(session: &Session, statement: &Statement) -> bool {
-    let last_action_position = session.past_actions().last().map_or(0, |action| action.step + 1);
+    let last_action_position = session.past_commands().last().map_or(0, |action| action.step + 1);
     // If that action was a delivery, it counts as an event.
     last_stop(session).is_some_and(|stop| {
         (stop > last_action_position || stop == session.begun()) && Some(stop) != statement.position

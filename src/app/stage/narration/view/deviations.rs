@@ -43,7 +43,7 @@ fn failure_reason(repeated: &Session, failure: Failure) -> (Option<ReplicaId>, S
 
 /// `opening` names the rules of the repeated run, as in "With PreVote".
 pub fn describe_deviation([original, repeated]: [&Session; 2], opening: String, deviation: Deviation) -> String {
-    let name = Series::first_of(&[deviation.action]).map(|series| series_name(original, series)).unwrap_or_default();
+    let name = Series::first_of(&[deviation.command]).map(|series| series_name(original, series)).unwrap_or_default();
     let sentence = match deviation.kind {
         DeviationKind::Failed(failure) => match failure_reason(repeated, failure) {
             (Some(node), reason) => {

@@ -44,7 +44,7 @@ pub struct TaskMoves(Vec<Move>);
 
 /// False if the node is halted, and the run has no later action that could change that.
 pub fn can_run_task(session: &Session, node: ReplicaId) -> bool {
-    let has_later_action = session.actions().last().is_some_and(|action| action.step >= session.position());
+    let has_later_action = session.commands().last().is_some_and(|action| action.step >= session.position());
     halt_reason(session, node).is_none() || has_later_action || !session.scheduled().is_empty()
 }
 

@@ -137,7 +137,7 @@ impl Obstacle {
 fn has_settled(session: &Session) -> bool {
     let (now_us, timeout_us) = (session.playhead_us(), session.base().protocol.longest_timeout_us());
     let last_change_us =
-        election_wins(session).next().map(|win| win.at_us).max(session.actions().last().map(|action| action.at_us));
+        election_wins(session).next().map(|win| win.at_us).max(session.commands().last().map(|action| action.at_us));
     // A message that the user holds, or that waits for a paused node, does not arrive by itself.
     let has_delayed_message = session.sim().flights().any(|(key, flight)| {
         flight.held.is_none() && flight.paused_arrival_us.is_none() && key.at_us > now_us.saturating_add(timeout_us)
@@ -155,7 +155,7 @@ pub(super) fn can_waiting_help(session: &Session, target: Option<Condition>, obs
     let sim = session.sim();
     // Scheduled or recorded actions still lie ahead, and may change anything.
     if !session.scheduled().is_empty()
-        || session.actions().last().is_some_and(|action| action.step >= session.position())
+        || session.commands().last().is_some_and(|action| action.step >= session.position())
     {
         return true;
     }

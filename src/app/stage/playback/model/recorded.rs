@@ -39,7 +39,7 @@ pub(super) struct RecordedMove {
 
 /// The recorded actions from the present up to a position.
 pub(super) fn actions_ahead(session: &Session, end: u64) -> &[Placed] {
-    let ahead = &session.actions()[session.actions().partition_point(|action| action.step < session.position())..];
+    let ahead = &session.commands()[session.commands().partition_point(|action| action.step < session.position())..];
     &ahead[..ahead.partition_point(|action| action.step < end)]
 }
 
@@ -62,18 +62,18 @@ impl RecordedMove {
         if series.kind == SeriesKind::Deliveries
             && let Command::RunNow { event } = first.command
         {
-            let (length, only_message, rest_ms) = match recorded_wave_length(session.sim(), series.actions) {
-                Some(length) if length < series.actions.len() => (length, None, REST_MS),
+            let (length, only_message, rest_ms) = match recorded_wave_length(session.sim(), series.commands) {
+                Some(length) if length < series.commands.len() => (length, None, REST_MS),
                 Some(length) => (length, None, LONG_REST_MS),
                 None => (1, message_of(event), SHORT_REST_MS),
             };
             let wave = Some(TravellingWave { progress: 0.0, only_message });
             return Some(Self { end: first.step + length as u64, wave, rest_ms });
         }
-        if is_setup(series.main_action()) {
+        if is_setup(series.main_command()) {
             return None;
         }
-        let rest_ms = if is_forced_timeout(series.main_action()) { SHORT_REST_MS } else { LONG_REST_MS };
+        let rest_ms = if is_forced_timeout(series.main_command()) { SHORT_REST_MS } else { LONG_REST_MS };
         Some(Self { end: series.end(), wave: None, rest_ms })
     }
 }

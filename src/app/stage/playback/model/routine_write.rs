@@ -23,8 +23,8 @@ impl RoutineWrite {
     /// The write that the last step has begun, if another move follows it before `shared_position`.
     pub fn begun(session: &Session, shared_position: u64) -> Option<Self> {
         let position = session.position();
-        let last_move = series_at(session.actions(), position).filter(|series| series.end() == position)?;
-        if !matches!(last_move.main_action(), Command::Append { .. } | Command::ClientRequest { .. }) {
+        let last_move = series_at(session.commands(), position).filter(|series| series.end() == position)?;
+        if !matches!(last_move.main_command(), Command::Append { .. } | Command::ClientRequest { .. }) {
             return None;
         }
         let mut later_moves = series_of(actions_ahead(session, shared_position));

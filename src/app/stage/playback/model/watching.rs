@@ -140,7 +140,7 @@ impl Watching {
             self.is_hurrying = session.position() < self.slow_position;
             return;
         }
-        if session.past_actions().last().is_some_and(|action| action.step >= start) {
+        if session.past_commands().last().is_some_and(|action| action.step >= start) {
             (self.quiet_ms, self.seen_kinds) = (0.0, Vec::new());
         }
         for reached in session.milestones(start + 1..=session.position()) {

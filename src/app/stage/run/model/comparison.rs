@@ -39,7 +39,7 @@ fn other_protocol_settings(session: &Session) -> Run {
     let all_nodes: ReplicaSet = (0..base.replicas).map(ReplicaId).collect();
     let spare_nodes = all_nodes.without(base.protocol.voters(base.replicas).all());
     let planned_actions = session.scheduled().iter().map(|plan| plan.command);
-    let mut actions = session.actions().iter().map(|action| action.command).chain(planned_actions);
+    let mut actions = session.commands().iter().map(|action| action.command).chain(planned_actions);
     let needs_dynamic_quorum = !spare_nodes.is_empty()
         || base.extensions.reserve_nodes > 0
         || actions.any(|action| matches!(action, Command::ChangeMembers { .. }));
@@ -169,7 +169,7 @@ impl ComparedRun {
         self.advance_to(session.position(), at_us);
         // The time does not tell the moves of one instant apart, so two branches go through those step by step.
         let next_action = |run: &Session| {
-            run.actions().iter().find(|action| action.step >= session.position() && action.at_us == at_us).copied()
+            run.commands().iter().find(|action| action.step >= session.position() && action.at_us == at_us).copied()
         };
         if matches!(self.target, Some(ComparisonTarget::Branch(_)))
             && !self.is_behind

@@ -79,7 +79,7 @@ impl<'a> RunContext<'a> {
     /// Whether the run has stopped at the end of a move. A single delivery is an event, as if *Step* had made it.
     pub(crate) fn is_after_move(&self) -> bool {
         let Some(session) = self.session.filter(|session| !session.is_open()) else { return false };
-        let last_action = session.past_actions().last().filter(|action| action.step + 1 == session.position());
+        let last_action = session.past_commands().last().filter(|action| action.step + 1 == session.position());
         last_action.is_some_and(|action| {
             let is_delivery = matches!(action.command, Command::RunNow { event: EventName::Delivery { .. } });
             !is_delivery || self.is_after_round()

@@ -89,7 +89,7 @@ fn requested_writes(sim: &Sim) -> impl Iterator<Item = Payload> {
 /// The writes that were given directly to a node within the last timeout. They may still wait in its queue or batch.
 fn submitted_writes(session: &Session) -> impl Iterator<Item = Payload> {
     let since_us = session.playhead_us().saturating_sub(session.base().protocol.longest_timeout_us());
-    let past_actions = session.actions().iter().rev().skip_while(|action| action.step >= session.begun());
+    let past_actions = session.commands().iter().rev().skip_while(|action| action.step >= session.begun());
     past_actions.take_while(move |action| action.at_us >= since_us).filter_map(|action| {
         let Command::Append { key, value, .. } = action.command else { return None };
         Some(Payload::Set { key, value })
@@ -112,7 +112,7 @@ fn ending_of_writes(session: &Session, start: u64) -> Option<u64> {
         return None;
     }
     let planned_times = lookahead.session.scheduled().iter().map(|plan| plan.at_us);
-    let action_times = planned_times.chain(session.actions().last().map(|action| action.at_us));
+    let action_times = planned_times.chain(session.commands().last().map(|action| action.at_us));
     let last_action_us = action_times.fold(lookahead.session.playhead_us(), u64::max);
     lookahead.deadline_us = Lookahead::deadline_after(session, last_action_us);
     let mut ending = None;
@@ -211,7 +211,8 @@ fn quiet_ending(session: &Session, start: u64) -> u64 {
 pub fn default_ending(session: &Session, question: &Chapter) -> Option<u64> {
     let question_position = question.position;
     let lowest_outcome = if question.is_question() { Outcome::CommitLearned } else { Outcome::Leadership };
-    let last_action_step = session.actions().last().map(|action| action.step).filter(|&step| step >= question_position);
+    let last_action_step =
+        session.commands().last().map(|action| action.step).filter(|&step| step >= question_position);
     let start = last_action_step.unwrap_or(question_position);
     let ending = ending_of_writes(session, question_position)
         .or_else(|| ending_of_writes(session, last_action_step? + 1))

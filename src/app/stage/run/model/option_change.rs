@@ -82,7 +82,7 @@ impl OptionChange {
         rerun.follow(&mut session, position, at_us, &mut { EVENTS_MAX });
         // The faults and writes that were scheduled, or lie beyond that limit, are scheduled for their times.
         let mut run = session.run();
-        run.plans = rerun.remaining_actions().filter(|plan| plan.command.suits_any_run()).collect();
+        run.plans = rerun.remaining_commands().filter(|plan| plan.command.suits_any_run()).collect();
         let url_parameter = run_value(finished_original.run());
         Ok((Self { rerun, outcome, end_us, url_parameter, is_linked: false }, run))
     }

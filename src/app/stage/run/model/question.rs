@@ -100,7 +100,7 @@ impl<'a> RunContext<'a> {
     pub(crate) fn can_watch(&self) -> bool {
         let Some((session, moment)) = self.session.zip(self.linked_moment()) else { return false };
         let setup =
-            session.actions().iter().take_while(|action| action.step < moment.position && is_setup(action.command));
+            session.commands().iter().take_while(|action| action.step < moment.position && is_setup(action.command));
         self.is_guest
             && self.is_sandbox()
             && self.view_state.live_question.is_none()

@@ -22,7 +22,7 @@ impl<'a> RunContext<'a> {
         let (session, edit) = self.session.zip(self.to_undo())?;
         let is_fresh = match edit {
             Edit::Act(_) | Edit::AddNode => {
-                session.past_actions().last().is_some_and(|action| action.step + 1 == session.begun())
+                session.past_commands().last().is_some_and(|action| action.step + 1 == session.begun())
             }
             _ => session.undo_position() == Some(session.position()) || self.playback.is_after_skip(session.position()),
         };

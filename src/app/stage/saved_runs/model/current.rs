@@ -436,7 +436,7 @@ impl Runs {
         let (replay, source, save_state) = self.pending_replay.take()?;
         match is_complete.and_then(|_| replay.finish()) {
             Ok(session) => {
-                let action_count = session.actions().len();
+                let action_count = session.commands().len();
                 // Warn if the replay does not reproduce the run that was recorded.
                 let difference_notice =
                     session.difference().map(|first_difference| Notice::Differs(first_difference, action_count));

@@ -44,7 +44,7 @@ impl Delivery {
 /// The deliveries of the steps that end at these ascending positions, as far as their names can need them. An
 /// unfinished step has none.
 pub fn deliveries(session: &Session, positions: &[u64]) -> BTreeMap<u64, Delivery> {
-    let mut commands = session.actions().iter().map(|action| action.command);
+    let mut commands = session.commands().iter().map(|action| action.command);
     let has_walls = commands.any(|command| matches!(command, Command::Partition { .. } | Command::SetCut { .. }));
     let needed_trace = |&position: &u64| {
         let trace = session.trace_at(position)?;

@@ -53,8 +53,8 @@ fn is_listed_action(session: &Session, action: &Placed) -> bool {
 }
 
 fn action_ending_at(session: &Session, position: u64) -> Option<&Placed> {
-    let index = session.actions().binary_search_by_key(&position, |action| action.step + 1).ok()?;
-    session.actions().get(index)
+    let index = session.commands().binary_search_by_key(&position, |action| action.step + 1).ok()?;
+    session.commands().get(index)
 }
 
 /// The positions of the steps that inject or repair a fault.
@@ -79,8 +79,11 @@ pub(crate) fn latest_action_or_win(session: &Session) -> Option<ListedStep> {
 /// The last `max_count` actions and wins up to `end_position`, newest first. Unlike other steps, these are known
 /// without their traces, so they stay in the list however many heartbeats follow.
 fn early_steps(session: &Session, end_position: u64, max_count: usize) -> impl Iterator<Item = ListedStep> {
-    let actions =
-        session.actions().iter().rev().filter(|action| action.step < end_position && is_listed_action(session, action));
+    let actions = session
+        .commands()
+        .iter()
+        .rev()
+        .filter(|action| action.step < end_position && is_listed_action(session, action));
     let actions = actions.filter_map(|action| Some((action.step + 1, name_of_action(session, action.command)?)));
     let marks = session.marks().iter().rev().filter(|mark| (1..=end_position).contains(&mark.step));
     let wins = marks.filter(|mark| matches!(mark.kind, MarkKind::Became { role: RoleKind::Leader, .. }));

@@ -33,15 +33,15 @@ fn early_event_name(event: EventName) -> Sentence {
 
 /// Whether a series changes the two directions of one link between nodes, and nothing else.
 fn is_both_ways(series: Series<'_>) -> bool {
-    let [first, second] = series.chosen_actions() else { return false };
+    let [first, second] = series.chosen_commands() else { return false };
     let Command::SetCut { from, to, is_cut } = first.command else { return false };
     let is_between_nodes = client_number(from).or(client_number(to)).is_none();
     is_between_nodes && second.command == Command::SetCut { from: to, to: from, is_cut }
 }
 
 pub fn series_name(session: &Session, series: Series<'_>) -> String {
-    let count = series.chosen_actions().len();
-    let sentence = match series.main_action() {
+    let count = series.chosen_commands().len();
+    let sentence = match series.main_command() {
         Command::Partition { groups } if let Some(side) = cut_off_side(session, groups) => side,
         Command::Drop { .. } if count > 1 => tr!("step-drops", count = count),
         Command::SetCut { from, to, is_cut } if is_both_ways(series) => {
@@ -52,7 +52,7 @@ pub fn series_name(session: &Session, series: Series<'_>) -> String {
         Command::SetCut { .. } if count > 1 => tr!("step-links-restored", count = count),
         Command::RunNow { .. } if count > 1 => tr!("round-deliveries", count = count),
         Command::RunNow { event } => early_event_name(event),
-        _ => return name_of_action(session, series.main_action()).unwrap_or_default(),
+        _ => return name_of_action(session, series.main_command()).unwrap_or_default(),
     };
     wording::plain(session, &sentence.capital())
 }

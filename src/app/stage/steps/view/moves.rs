@@ -39,9 +39,9 @@ impl NamedMove {
             start: series.start(),
             end: series.end(),
             at_us: series.at_us(),
-            action: series.main_action(),
+            action: series.main_command(),
             names: vec![series_name(session, series)],
-            written_value: written_value(session, series.main_action()).map(|text| text.replace(' ', "")),
+            written_value: written_value(session, series.main_command()).map(|text| text.replace(' ', "")),
             delivery_kind: None,
         }
     }
@@ -85,7 +85,7 @@ fn round_names(session: &Session, series: Series<'_>) -> Option<Vec<String>> {
 /// Names a move other than a delivery. If it has several actions, its rows replace theirs, and so have their results.
 fn action_move(session: &Session, series: Series<'_>) -> NamedMove {
     let mut named = NamedMove::of(session, series);
-    if series.actions.len() == 1 {
+    if series.commands.len() == 1 {
         return named;
     }
     let mut results = results_of(session, series);
@@ -123,7 +123,7 @@ fn timeouts_move(session: &Session, actions: &[Placed]) -> Option<NamedMove> {
         }
         None => ("step-timeouts", timeouts.iter().map(|action| action.command.place()).collect(), timeouts.len()),
     };
-    let series = Series { kind: SeriesKind::Other, actions: &actions[..length] };
+    let series = Series { kind: SeriesKind::Other, commands: &actions[..length] };
     let mut results = results_of(session, series);
     // The name of a contest implies that both nodes have won their pre-votes.
     results.retain(|result| !matches!(result, Milestone::PreVoteWon { .. }));
@@ -165,7 +165,7 @@ pub struct NamedMoves {
 impl NamedMoves {
     /// All moves, including those after the present. `run_generation` changes when another run opens.
     pub fn of(&self, session: &Session, run_generation: u64) -> Rc<[NamedMove]> {
-        let actions = session.actions();
+        let actions = session.commands();
         let actions = &actions[..actions.partition_point(|action| action.step < session.length())];
         if actions.len() > ACTIONS_MAX {
             return Rc::default();

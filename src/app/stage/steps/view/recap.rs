@@ -22,7 +22,7 @@ fn has_won_since(session: &Session, node: ReplicaId, step: u64) -> bool {
 }
 
 fn has_line(session: &Session, series: Series<'_>) -> bool {
-    let action = series.main_action();
+    let action = series.main_command();
     if is_forced_timeout(action) {
         // The win has its own line, and a second one could push out the fault that led to the election.
         return !has_won_since(session, action.place(), series.start());
@@ -32,8 +32,8 @@ fn has_line(session: &Session, series: Series<'_>) -> bool {
 
 /// The past moves with their positions, newest first.
 fn action_lines(session: &Session) -> impl Iterator<Item = (u64, String)> {
-    let past_count = session.actions().partition_point(|action| action.step < session.begun());
-    let past: Vec<_> = series_of(&session.actions()[..past_count]).collect();
+    let past_count = session.commands().partition_point(|action| action.step < session.begun());
+    let past: Vec<_> = series_of(&session.commands()[..past_count]).collect();
     past.into_iter()
         .rev()
         .filter(|&series| has_line(session, series))

@@ -65,11 +65,11 @@ impl ShownSteps {
         if memory.run_generation != run_generation || memory.language_code != language_code {
             *memory = Memory { run_generation, language_code, ..Memory::default() };
         }
-        let last_valid = last_shared_position(&memory.actions, session.actions()).min(session.length());
+        let last_valid = last_shared_position(&memory.actions, session.commands()).min(session.length());
         // The name of an unfinished step changes with each of its tasks.
         let is_finished = |position: u64| !session.is_open() || position != session.begun();
         memory.names.retain(|&position, _| position <= last_valid && is_finished(position));
-        session.actions().clone_into(&mut memory.actions);
+        session.commands().clone_into(&mut memory.actions);
         memory.idle_positions.retain(|position| memory.names.contains_key(position));
         if let Some(name) = idle_name {
             memory.add_idle_row(session.begun(), name);

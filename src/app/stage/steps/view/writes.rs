@@ -16,7 +16,7 @@ pub(super) fn direct_write(command: Command) -> Option<Sentence> {
 
 /// The one value that an action writes. `None` for a client that increments, because its request is no value.
 pub(super) fn written_value(session: &Session, command: Command) -> Option<String> {
-    let mut kinds_of_write = session.actions().iter().filter_map(|command| match command.command {
+    let mut kinds_of_write = session.commands().iter().filter_map(|command| match command.command {
         Command::AddClient { options } => Some(options.writes),
         _ => None,
     });

@@ -16,7 +16,7 @@ use crate::sim::Command;
 /// The title and the content of a box beside a server. A restart with an empty disk that is still ahead is shown as an
 /// empty spare machine. A backup is shown as an archive with the last price that it holds.
 fn spare_or_archive(session: &Session, id: ReplicaId) -> Option<(String, String)> {
-    session.actions().iter().find_map(|action| match action.command {
+    session.commands().iter().find_map(|action| match action.command {
         Command::Restart { replica, is_wiped: true } if replica == id => {
             (action.step >= session.position()).then(|| (label!("story-spare"), label!("story-empty")))
         }

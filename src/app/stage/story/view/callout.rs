@@ -36,7 +36,7 @@ impl Narrator<'_> {
 
     /// Whether a node keeps its vote only in memory and has restarted.
     fn may_have_forgotten_vote(&self, node: ReplicaId) -> bool {
-        let mut past_actions = self.session.actions().iter().filter(|action| action.step < self.session.position());
+        let mut past_actions = self.session.commands().iter().filter(|action| action.step < self.session.position());
         let is_restart = |command| matches!(command, Command::Restart { replica, .. } if replica == node);
         self.has_rule_change(Variant::VolatileVote) && past_actions.any(|action| is_restart(action.command))
     }

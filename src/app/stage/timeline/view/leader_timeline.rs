@@ -138,7 +138,7 @@ pub(super) fn scaled_timeline(session: &Session, scale: &Scale, last_position: u
     let mut marks = Cow::from(&session.marks()[..session.marks().partition_point(|mark| mark.step <= last_position)]);
     let mut acts_us = Vec::new();
     if scale.moves.is_empty() {
-        acts_us.extend(session.actions().iter().map(|action| action.at_us).filter(|&at_us| at_us <= known_us));
+        acts_us.extend(session.commands().iter().map(|action| action.at_us).filter(|&at_us| at_us <= known_us));
     } else {
         for mark in marks.to_mut() {
             mark.at_us = scale.place(mark.step, mark.at_us);

@@ -47,10 +47,10 @@ impl Observations {
         let shared_count = self
             .actions
             .iter()
-            .zip(session.actions())
+            .zip(session.commands())
             .take_while(|(old_action, new_action)| old_action == new_action)
             .count();
-        let differing_actions = [self.actions.get(shared_count), session.actions().get(shared_count)];
+        let differing_actions = [self.actions.get(shared_count), session.commands().get(shared_count)];
         let differing_steps = differing_actions.into_iter().flatten().map(|action| action.step);
         let valid_until = differing_steps.fold(self.steps_read.min(session.position()), u64::min);
         self.events.truncate(self.events.partition_point(|event| event.step <= valid_until));
@@ -59,7 +59,7 @@ impl Observations {
                 self.events.extend(observation(step, trace, node));
             });
         }
-        (self.steps_read, self.actions) = (session.position(), session.actions().to_vec());
+        (self.steps_read, self.actions) = (session.position(), session.commands().to_vec());
     }
 
     /// Oldest first.

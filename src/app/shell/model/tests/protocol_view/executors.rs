@@ -58,7 +58,7 @@ fn both_modes_reach_the_same_state_under_manual_schedules() {
         let (mirrored, has_diverged) = mirror.get_or_insert_with(|| Mirror::new(session)).catch_up(session).unwrap();
         assert_ne!(mirrored.mode, session.base().client.mode, "{context}");
         let reorders_tasks =
-            session.actions().iter().any(|it| matches!(it.command, Command::RunNow { event: EventName::Task { .. } }));
+            session.commands().iter().any(|it| matches!(it.command, Command::RunNow { event: EventName::Task { .. } }));
         assert!(reorders_tasks || !has_diverged, "{context}");
     });
 }

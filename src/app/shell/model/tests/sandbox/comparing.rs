@@ -59,7 +59,7 @@ fn leaders(session: &Session) -> Vec<ReplicaId> {
 }
 
 fn move_count(session: &Session) -> usize {
-    session.past_actions().iter().filter(|action| starts_something(action.command)).count()
+    session.past_commands().iter().filter(|action| starts_something(action.command)).count()
 }
 
 /// The winners of a run, found by replaying it and watching the nodes' roles.
@@ -80,7 +80,7 @@ fn winners(session: &Session) -> Vec<ReplicaId> {
 /// Checks a cell against its own cluster. What it calls lost must not be committed later either.
 fn check_cell(session: &Session, subject: Subject, cell: Cell, case: &str) {
     let has_command =
-        |is_wanted: &dyn Fn(Command) -> bool| session.past_actions().iter().any(|it| is_wanted(it.command));
+        |is_wanted: &dyn Fn(Command) -> bool| session.past_commands().iter().any(|it| is_wanted(it.command));
     let is_true = match (subject, cell) {
         (Subject::Leader(number), Cell::Won { node, trigger }) => {
             winners(session).get(number) == Some(&node)
@@ -291,7 +291,7 @@ fn after_a_plain_failover_kraft_elects_a_leader_and_commits_the_next_write() {
         assert!(sandbox.differences().starts_with("In KRaft, the voters refuse node 2’s pre-vote"));
         let next_leader = format!("* Next leader: node 2, forced | node {winner}, by its timer");
         assert_eq!(sandbox.table(), ["First leader: node 1 | node 1", "x = 1: committed | committed", &next_leader]);
-        assert!(sandbox.compared().actions().iter().filter(|action| is_forced_timeout(action.command)).count() == 2);
+        assert!(sandbox.compared().commands().iter().filter(|action| is_forced_timeout(action.command)).count() == 2);
 
         let failover = (sandbox.session().position(), sandbox.compared().digests());
         sandbox.click("Write, Deliver all");
@@ -335,7 +335,7 @@ fn a_request_never_crosses_a_wall_to_reach_a_leader() {
     sandbox.click("Force timeout, 4, Deliver all, Partition, 4, Split, Write");
     sandbox.compare(ComparisonTarget::Protocol);
     let is_write = |action| matches!(action, Command::Append { .. });
-    assert!(!sandbox.compared().actions().iter().any(|action| is_write(action.command)));
+    assert!(!sandbox.compared().commands().iter().any(|action| is_write(action.command)));
     assert!(sandbox.differences().ends_with("to node 4” fails, because the only leader is out of reach."));
     sandbox.go_to(sandbox.session().position() - 1);
     assert!(!sandbox.differences().contains("fails"));

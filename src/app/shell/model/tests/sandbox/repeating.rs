@@ -71,7 +71,7 @@ fn press_at_random(sandbox: &mut Sandbox, random: &mut Random, presses: &mut Vec
         }
         let session = sandbox.session();
         if session.position() > start && labels.starts_with("Write") {
-            labels = format!("Write, {}", session.actions().last().unwrap().command.place());
+            labels = format!("Write, {}", session.commands().last().unwrap().command.place());
         }
         if session.position() > start || labels == "Play" {
             presses.push(Press { labels, positions: start..session.position(), end_us: session.playhead_us() });
@@ -93,7 +93,7 @@ fn repeating_the_moves_of_random_presses_gives_the_same_run() {
         let (change, run) = OptionChange::repeat(original, original.base().clone(), moment).unwrap();
         let repeated = Session::from_run(run).unwrap();
         assert_eq!(change.rerun.deviations(), [], "seed {seed}");
-        assert_eq!(repeated.actions(), original.actions(), "seed {seed}: {presses:#?}");
+        assert_eq!(repeated.commands(), original.commands(), "seed {seed}: {presses:#?}");
         // Step can stop between two events of one instant, but a repetition runs all of them.
         let mut continued = original.clone();
         continued.seek(repeated.position().max(original.position()));

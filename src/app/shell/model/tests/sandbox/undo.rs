@@ -13,16 +13,16 @@ fn after_rewinding_undo_goes_back_before_the_visible_move_and_keeps_the_later_on
     sandbox.click("Crash, 5");
     let after_crash = sandbox.session().position();
     sandbox.click("Write");
-    let actions = sandbox.session().actions().to_vec();
+    let actions = sandbox.session().commands().to_vec();
     sandbox.go_to(after_crash);
     assert!(matches!(sandbox.visit.page.context().to_undo(), Some(Edit::Act(Command::Crash { .. }))));
     sandbox.click("Undo");
-    assert_eq!((sandbox.session().position(), sandbox.session().actions()), (before_crash, actions.as_slice()));
+    assert_eq!((sandbox.session().position(), sandbox.session().commands()), (before_crash, actions.as_slice()));
 
     sandbox.go_to(0);
     assert_eq!(sandbox.visit.page.context().to_undo(), None);
     sandbox.click("Undo");
-    assert_eq!((sandbox.session().position(), sandbox.session().actions()), (0, actions.as_slice()));
+    assert_eq!((sandbox.session().position(), sandbox.session().commands()), (0, actions.as_slice()));
 }
 
 #[test]
@@ -84,7 +84,7 @@ fn undo_passes_through_an_added_node_and_stays_in_its_run() {
     let whole_run = sandbox.session().run();
 
     sandbox.click("Undo, Undo, Undo, Undo, Undo");
-    assert_eq!((sandbox.session().actions(), sandbox.sim().replicas()), (&[][..], 5));
+    assert_eq!((sandbox.session().commands(), sandbox.sim().replicas()), (&[][..], 5));
     sandbox.click("Undo");
     assert_eq!(sandbox.visit.page.notice, Some(Notice::NothingToUndo { has_previous_run: true }));
     assert_eq!(sandbox.visit.saved()[1..], raft_run);
@@ -119,7 +119,7 @@ fn each_branch_undoes_its_own_edits() {
     assert_eq!(undo_label(&sandbox).unwrap(), "Undo the crash");
     sandbox.click("Undo");
     let (_, moves_before_crash) = crashed_branch.1.commands.split_last().unwrap();
-    assert_eq!((sandbox.session().branch(), sandbox.session().actions()), (1, moves_before_crash));
+    assert_eq!((sandbox.session().branch(), sandbox.session().commands()), (1, moves_before_crash));
 }
 
 #[test]

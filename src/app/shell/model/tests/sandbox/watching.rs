@@ -246,7 +246,7 @@ fn a_write_that_is_captioned_as_committed_is_committed_before_the_next_move() {
         }
         for (text, last_position, _) in watched_headlines(&author.session().run()) {
             let Some(write) = text.strip_prefix("The cluster commits ") else { continue };
-            let mut actions = author.session().actions().iter().filter(|action| action.step >= last_position);
+            let mut actions = author.session().commands().iter().filter(|action| action.step >= last_position);
             let next_move = actions.find(|action| crate::moves::starts_something(action.command)).unwrap();
             let sim = author.session().after_step(next_move.step).unwrap();
             let log = sim.committed_log();

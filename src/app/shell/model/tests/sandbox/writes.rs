@@ -83,7 +83,7 @@ fn a_write_reaches_the_other_protocols_leader_in_a_comparison() {
 
 /// Follows the state of the node that took the last write.
 fn expected_status(session: &Session) -> Option<RequestStatus> {
-    let mut actions = session.actions().iter();
+    let mut actions = session.commands().iter();
     let write = actions.rfind(|placed| matches!(placed.command, Command::Append { .. }))?;
     let node = write.command.place();
     let before = session.after_step(write.step)?.status(node)?;

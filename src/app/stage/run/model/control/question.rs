@@ -16,7 +16,7 @@ impl RunControl<'_> {
     fn run_identity(&self) -> Option<RunIdentity> {
         let session = self.runs.session()?;
         let (generation, _) = self.runs.generation();
-        Some(RunIdentity { generation, branch: session.branch(), action_count: session.actions().len() })
+        Some(RunIdentity { generation, branch: session.branch(), action_count: session.commands().len() })
     }
 
     pub(crate) fn set_note(&mut self, note: AuthorNote, environment: &mut dyn PageEnvironment) {

@@ -94,7 +94,7 @@ impl RunControl<'_> {
         };
         // Warn if the replay does not reproduce the run that was recorded.
         if let Some(first_difference) = step_session.difference() {
-            *self.notice = Some(Notice::Differs(first_difference, step_session.actions().len()));
+            *self.notice = Some(Notice::Differs(first_difference, step_session.commands().len()));
         }
         let continued_session = self
             .runs

@@ -104,7 +104,7 @@ test("exactly one message is lost, delayed, doubled, swapped and delivered at on
   await it.done();
 });
 
-test("D17 a link is cut one way, looks so, and is mended; all links are made slow", async () => {
+test("a link can be blocked in one direction and restored, and all links can be slowed", async () => {
   const it = await open(browser, server.address);
   const { page } = it;
   await elect(page);
@@ -151,7 +151,7 @@ test("clients are added with their options, write once and steadily, and say wha
   await it.done();
 });
 
-test("D12 writes are numbered as people count: x = 1, x = 2", async () => {
+test("successive writes are x = 1 and x = 2", async () => {
   const it = await open(browser, server.address);
   const { page } = it;
   const leader = await elect(page);
@@ -186,7 +186,7 @@ test("a crash planned for a time comes at that time, is in the link, and can be 
   await it.done();
 });
 
-test("D14 D18 playback runs until a condition holds, and undo takes the search back", async () => {
+test("playback runs until a condition holds, and undo takes the search back", async () => {
   const it = await open(browser, server.address);
   const { page } = it;
   const runUntil = async (name) => {
@@ -201,7 +201,7 @@ test("D14 D18 playback runs until a condition holds, and undo takes the search b
   await it.done();
 });
 
-test("D06 D07 a new cluster keeps the run before, which can be gone back to; to the start keeps what was done", async () => {
+test("a new cluster keeps the previous run, and rewinding keeps the moves", async () => {
   const it = await open(browser, server.address);
   const { page } = it;
   await elect(page);

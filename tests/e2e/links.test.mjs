@@ -1,4 +1,4 @@
-// Links, files, sharing and embedding, as people use and misuse them. Numbers are those of the browser cases.
+// Links, files, sharing and embedding, as people use and misuse them.
 //
 // Links are made with the package (`pkg/`), as a third person would. src/app/shell/model/tests/links.rs tries more
 // kinds of damage without a browser.
@@ -53,7 +53,7 @@ async function share(page) {
   for (const row of await page.locator(".takes summary").all()) await row.click();
 }
 
-test("B01 if a link is cut off, nothing but the error is shown, and the next good link works", async () => {
+test("if a link is cut off, nothing but the error is shown, and the next good link works", async () => {
   const good = fragment(classic({ title: "Good", commands: [] }), 30);
   const it = await open(browser, `${server.address}#${good}`);
   const { page } = it;
@@ -71,7 +71,7 @@ test("B01 if a link is cut off, nothing but the error is shown, and the next goo
   await it.done();
 });
 
-test("B03 names of any kind come back exactly, whatever a relay does to the link", async () => {
+test("names of any kind come back exactly, whatever a relay does to the link", async () => {
   const odd = ["50% & up", "a+b=c?#/", "节点 ①", "👩‍👩‍👧‍👦"];
   const link = fragment(classic({ replicas: 4, names: odd, seed: "3" }));
   const escaped = link.replace(/[^A-Za-z0-9]/g, (letter) => `%${letter.charCodeAt(0).toString(16).toUpperCase().padStart(2, "0")}`);
@@ -82,7 +82,7 @@ test("B03 names of any kind come back exactly, whatever a relay does to the link
   await it.done();
 });
 
-test("B05 what a mail or a chat adds behind a link does no harm; anything else does not pass", async () => {
+test("what a mail or a chat adds behind a link does no harm; anything else does not pass", async () => {
   const link = fragment(classic({ seed: "5" }), 12);
   const it = await open(browser, server.address);
   const { page } = it;
@@ -94,7 +94,7 @@ test("B05 what a mail or a chat adds behind a link does no harm; anything else d
   await it.done();
 });
 
-test("B06 D02 every link opens without a warning, to the same run; with a slash, a file's name or neither before the #", async () => {
+test("every link opens without a warning, to the same run; with a slash, a file's name or neither before the #", async () => {
   const it = await open(browser, server.address);
   const { page } = it;
   const scenarios = ["newcomer", "kraft", "figure-7", "figure-8d"].map((name) => ({ name, link: readFileSync(new URL(`../../scenarios/${name}.link`, import.meta.url), "utf8") }));
@@ -119,7 +119,7 @@ test("B06 D02 every link opens without a warning, to the same run; with a slash,
   await bare.done();
 });
 
-test("B08 keys that poison are refused as unknown fields; nodes of such names are nodes like any other", async () => {
+test("keys such as __proto__ are refused as unknown fields; nodes of such names are nodes like any other", async () => {
   const it = await open(browser, server.address);
   const { page } = it;
   const here = await moment(page);
@@ -152,7 +152,7 @@ const hostile = [
   "L".repeat(100_000),
 ];
 
-test("B09 hostile text is text: on the page, in its title, in errors and in everything that is saved", async () => {
+test("hostile text is text: on the page, in its title, in errors and in everything that is saved", async () => {
   for (const text of hostile) {
     const scenario = classic({ title: text, replicas: 3, seed: "4", names: [text, `${text}2`, "ok"], chapters: [{ position: "0", text }, { position: "5", text }] });
     const it = await open(browser, `${server.address}#${fragment(scenario, 8)}`);
@@ -197,7 +197,7 @@ test("B09 hostile text is text: on the page, in its title, in errors and in ever
   }
 });
 
-test("B12 addresses that do not decode are an error, not a crash; a bare # is the start page", async () => {
+test("addresses that do not decode are an error, not a crash; a bare # is the start page", async () => {
   const good = fragment(classic({ seed: "8" }), 9);
   for (const [hash, isStart] of [["#", true], ["#%E0%A4%A", false]]) {
     const it = await open(browser, `${server.address}?x=%${hash}`);
@@ -209,7 +209,7 @@ test("B12 addresses that do not decode are an error, not a crash; a bare # is th
   }
 });
 
-test("B14 D15 sharing twice gives the same link; what is shown is what is copied; it opens there", async () => {
+test("sharing twice gives the same link; what is shown is what is copied; it opens there", async () => {
   const it = await open(browser, server.address);
   const { page } = it;
   await elect(page);
@@ -218,7 +218,7 @@ test("B14 D15 sharing twice gives the same link; what is shown is what is copied
   assert.equal(new URL(first).hash.slice(1), await moment(page));
   await stepEvent(page);
   const next = await field(page).inputValue();
-  assert.equal(new URL(next).hash.slice(1), await moment(page), "D15: the link follows the run");
+  assert.equal(new URL(next).hash.slice(1), await moment(page), "the link follows the run");
   const other = await open(browser, next);
   assert.equal(await moment(other.page), await moment(page));
   await other.done();
@@ -230,7 +230,7 @@ test("B14 D15 sharing twice gives the same link; what is shown is what is copied
   await it.done();
 });
 
-test("B15 the address is replaced seldom and never added to; links in one tab go back and forward", async () => {
+test("a run adds no entries to the history, and Back and Forward move between links", async () => {
   const script = () => {
     window.calls = [];
     for (const name of ["pushState", "replaceState"]) {
@@ -260,7 +260,7 @@ test("B15 the address is replaced seldom and never added to; links in one tab go
   await it.done();
 });
 
-test("B17 copied is said only when it was copied; else the whole link is selected", async () => {
+test("“Copied” is shown only if the link was copied, and otherwise the whole link is selected", async () => {
   const good = await open(browser, server.address, { permissions: ["clipboard-read", "clipboard-write"] });
   await button(good.page, "Share").click();
   await button(good.page, "Copy link").click();
@@ -288,7 +288,7 @@ test("B17 copied is said only when it was copied; else the whole link is selecte
   }
 });
 
-test("B19 seeds of 64 bits are shown, shared and reopened digit for digit; bad ones are refused with a reason", async () => {
+test("seeds of 64 bits are shown, shared and reopened digit for digit; bad ones are refused with a reason", async () => {
   const it = await open(browser, server.address);
   const { page } = it;
   const settings = async () => {
@@ -412,7 +412,7 @@ test("a replay that differs from what was shared says between which commands, an
   await it.done();
 });
 
-test("D51 files: saved, chosen, dropped and pasted; a bad one says what is wrong and changes nothing", async () => {
+test("files: saved, chosen, dropped and pasted; a bad one says what is wrong and changes nothing", async () => {
   const it = await open(browser, server.address);
   const { page } = it;
   await elect(page);
@@ -504,7 +504,7 @@ test("a span of time becomes a video, which begins and ends by itself", async ()
   await it.done();
 });
 
-test("D40 a link that some programs cut says so; one that the page would not open is not offered", async () => {
+test("a link that some programs cut says so; one that the page would not open is not offered", async () => {
   const it = await open(browser, server.address);
   const { page } = it;
   const letters = Array.from({ length: 25 }, (_, i) => Array.from({ length: 120 }, (_, k) => String.fromCodePoint(0x4e00 + ((i * 7919 + k * 104_729) % 20_000))).join(""));
@@ -515,7 +515,7 @@ test("D40 a link that some programs cut says so; one that the page would not ope
   await it.done();
 });
 
-test("D13 chapters lead through a run, by button and by key; without chapters the keys step", async () => {
+test("chapters lead through a run, by button and by key; without chapters the keys step", async () => {
   const chapters = [{ position: "0", text: "Look at the fuses." }, { position: "6", text: "Look at node 2." }, { position: "40", text: "The end." }];
   const it = await open(browser, `${server.address}#${fragment(classic({ title: "A lesson", chapters }))}`);
   const { page } = it;
@@ -577,7 +577,7 @@ test("the example page has a figure in it and drives it", async () => {
   const frame = page.frameLocator("iframe");
   await frame.locator("main:not(.first) .nodes .node").first().waitFor();
   assert.equal(await frame.locator(".node[aria-label*=', leader,']").count(), 2);
-  // Whoever scrolls the article scrolls it over the figure too (B24).
+  // Whoever scrolls the article scrolls it over the figure too.
   const figure = await page.locator("iframe").boundingBox();
   await page.mouse.move(figure.x + figure.width / 2, figure.y + 120);
   await page.mouse.wheel(0, 200);
@@ -591,7 +591,7 @@ test("the example page has a figure in it and drives it", async () => {
   await context.close();
 });
 
-test("D45 a frame in whose sandbox no module loads says what is missing", async () => {
+test("a sandboxed frame that cannot load modules says what is missing", async () => {
   const page = await browser.newPage();
   page.setDefaultTimeout(DEADLINE_MS);
   await page.setContent(`<iframe sandbox="allow-scripts" src="${server.address}?embed" title="A figure"></iframe>`);

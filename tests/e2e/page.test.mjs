@@ -23,7 +23,7 @@ async function stroke(page, ids) {
   await page.mouse.up();
 }
 
-test("D01 a newcomer sees an election and what causes it, and reads who leads and why [quick]", async () => {
+test("a newcomer sees an election and what causes it, and reads who leads and why [quick]", async () => {
   const it = await open(browser, server.address);
   const { page } = it;
   assert.equal(await headline(page), "There is no leader.");
@@ -50,7 +50,7 @@ test("the leader crashes, and the next one is elected; undo brings it back", asy
   for (const key of ["Enter", "c"]) await page.keyboard.press(key);
   await node(page, first).and(page.getByRole("button", { name: /crashed/ })).waitFor();
   assert.match(await headline(page), /There is no leader/);
-  assert.match(await page.evaluate(() => document.activeElement.getAttribute("aria-label")), new RegExp(`^Node ${first}, crashed`), "D25: the focus is on the node");
+  assert.match(await page.evaluate(() => document.activeElement.getAttribute("aria-label")), new RegExp(`^Node ${first}, crashed`), "the focus is on the node");
   const second = await elect(page);
   assert.notEqual(second, first);
   assert.equal(await headline(page), `Node ${second} is the new leader.`);
@@ -78,7 +78,7 @@ test("after a click on a node, Space plays, and does nothing to the node", async
   await it.done();
 });
 
-test("D16 a stroke parts the cluster; the old leader does not know of the new one; mending ends it", async () => {
+test("a stroke partitions the cluster, and the old leader learns of the new one only after Heal", async () => {
   const it = await open(browser, server.address);
   const { page } = it;
   const first = await elect(page);
@@ -93,7 +93,7 @@ test("D16 a stroke parts the cluster; the old leader does not know of the new on
   assert.equal(await page.getByRole("link", { name: "Related lesson" }).getAttribute("href"), `${server.address}?lesson=two-leaders`);
   await page.keyboard.press("Escape");
   await node(page, first).click();
-  assert.match(await inspector(page).textContent(), /This leader/, "D19");
+  assert.match(await inspector(page).textContent(), /This leader/);
   await page.keyboard.press("Escape");
   await button(page, "Heal").click();
   await ask(page, "play");
@@ -190,7 +190,7 @@ test("an election by keyboard alone, from the first button to the crash of the l
   await page.getByRole("heading", { name: "Help" }).waitFor();
   await page.keyboard.press("Escape");
   await ready(page);
-  // D24: letters do nothing elsewhere.
+  // Letters do nothing elsewhere.
   const here = await moment(page);
   for (const key of "abcdefghijklmnopqrstuvwxyz") await page.keyboard.press(key);
   assert.equal(await moment(page), here);
@@ -289,7 +289,7 @@ test("the policy is strict: no inline script, no inline style", async () => {
   await it.done();
 });
 
-test("D47 when the page breaks down it offers the run, and starting again works, keys and all", async () => {
+test("after a failure the page offers the run, and a restart brings back the keys too", async () => {
   const it = await open(browser, server.address);
   const { page } = it;
   await elect(page);
@@ -307,7 +307,7 @@ test("D47 when the page breaks down it offers the run, and starting again works,
   await it.done();
 });
 
-test("B20 a hidden tab stands still and says so; the run is the same as without the break", async () => {
+test("a hidden tab pauses and says so; the run is the same as without the break", async () => {
   const it = await open(browser, server.address);
   const { page } = it;
   await button(page, "Play").click();

@@ -69,7 +69,7 @@ const overflows = (page) => page.evaluate(() => {
   return [wide > 0 ? `${wide} px too wide` : "", ...cut.map((it) => `${it.textContent || it.ariaLabel} is cut`)].filter(Boolean);
 });
 
-test("D20 D21 D23 nothing is cut at any width from 320 to 2560, and the stage is always there", async () => {
+test("nothing is cut at any width from 320 to 2560, and the stage is always there", async () => {
   const it = await open(browser, server.address);
   const { page } = it;
   await elect(page);
@@ -88,14 +88,14 @@ test("D20 D21 D23 nothing is cut at any width from 320 to 2560, and the stage is
 });
 
 for (const [width, height] of [[320, 568], [390, 844], [844, 390], [1280, 720]]) {
-  test(`D23 no state of the page is wider than ${width} px`, async () => {
+  test(`no state of the page is wider than ${width} px`, async () => {
     const it = await open(browser, server.address, { viewport: { width, height } });
     await walk(it.page, async (name) => assert.deepEqual(await overflows(it.page), [], name));
     await it.done();
   });
 }
 
-test("D22 text twice as large is read, and nothing is cut", async () => {
+test("nothing is cut when the text is twice as large", async () => {
   const it = await open(browser, server.address);
   const { page } = it;
   const size = () => page.locator(".headline").first().evaluate((it) => Number.parseFloat(getComputedStyle(it).fontSize));
@@ -109,7 +109,7 @@ test("D22 text twice as large is read, and nothing is cut", async () => {
   await it.done();
 });
 
-test("D27 text on terms has a contrast of 4.5, and their lines of 3, light and dark", async () => {
+test("text on terms has a contrast of 4.5, and their lines of 3, light and dark", async () => {
   for (const colorScheme of ["light", "dark"]) {
     const it = await open(browser, server.address, { colorScheme });
     const colours = await it.page.evaluate(() => [1, 2, 3, 4, 5].map((term) => {
@@ -188,7 +188,7 @@ test("nothing runs while nothing moves", async () => {
   await it.done();
 });
 
-test("B22 with reduced motion nothing flies, and all that happens is still seen", async () => {
+test("with reduced motion no message moves, and every event is still shown", async () => {
   const it = await open(browser, server.address);
   const { page } = it;
   await ask(page, "play");
@@ -201,7 +201,7 @@ test("B22 with reduced motion nothing flies, and all that happens is still seen"
   await it.done();
 });
 
-test("D05 D52 B26 the headline speaks, politely, and heartbeats are silent", async () => {
+test("a screen reader announces the headline politely, and no heartbeats", async () => {
   const it = await open(browser, server.address);
   const { page } = it;
   // Whoever steps hears the sentence about the step too; while time goes on, only the headline speaks.
@@ -224,7 +224,7 @@ test("D05 D52 B26 the headline speaks, politely, and heartbeats are silent", asy
   await it.done();
 });
 
-test("D11 every part of the page shows the same moment", async () => {
+test("every part of the page shows the same moment", async () => {
   const it = await open(browser, server.address);
   const { page } = it;
   await button(page, "Protocol").click();
@@ -238,7 +238,7 @@ test("D11 every part of the page shows the same moment", async () => {
   await it.done();
 });
 
-test("D10 the known future stays on the line of time, and the line stands still under the pointer", async () => {
+test("the known future stays on the timeline, which stands still under the pointer", async () => {
   const it = await open(browser, server.address);
   const { page } = it;
   await elect(page);
@@ -262,7 +262,7 @@ test("D10 the known future stays on the line of time, and the line stands still 
   await it.done();
 });
 
-test("D08 a stroke ends wherever the pointer is let go, Escape drops it, and no text is selected", async () => {
+test("a stroke ends wherever the pointer is let go, Escape drops it, and no text is selected", async () => {
   const it = await open(browser, server.address);
   const { page } = it;
   const here = await moment(page);
@@ -287,7 +287,7 @@ test("D08 a stroke ends wherever the pointer is let go, Escape drops it, and no 
   await it.done();
 });
 
-test("D09 a message is one target, and D28 what was done to it can be seen", async () => {
+test("a message is one target, and what was done to it can be seen", async () => {
   const it = await open(browser, server.address, { reducedMotion: "no-preference" });
   const { page } = it;
   await ask(page, "play");
@@ -303,7 +303,7 @@ test("D09 a message is one target, and D28 what was done to it can be seen", asy
   await it.done();
 });
 
-test("D29 on paper there are the picture, its words, all logs, the time and the link, in dark ink", async () => {
+test("on paper there are the picture, its words, all logs, the time and the link, in dark ink", async () => {
   const it = await open(browser, server.address, { colorScheme: "dark" });
   const { page } = it;
   await elect(page);
@@ -323,7 +323,7 @@ test("D29 on paper there are the picture, its words, all logs, the time and the 
   await it.done();
 });
 
-test("D46 the run follows real time, and a page that was held up goes on where it stopped", async () => {
+test("the run follows real time, and a page that was held up goes on where it stopped", async () => {
   const it = await open(browser, server.address, { reducedMotion: "no-preference" });
   const { page } = it;
   await ask(page, "play");

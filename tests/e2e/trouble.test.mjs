@@ -13,7 +13,7 @@ const { server, browser } = await startSite({ isCold: true });
 
 const wasm = "**/*.wasm";
 
-test("D03 what is pressed on the first picture is done once the page is there", async () => {
+test("a press on the first screen takes effect once the page has loaded", async () => {
   let come;
   const wanted = new Promise((done) => { come = done; });
   const it = await open(browser, server.address, { real: true, lessons: true, before: (page) => page.route(wasm, async (route) => { await wanted; await route.continue(); }) });
@@ -25,7 +25,7 @@ test("D03 what is pressed on the first picture is done once the page is there", 
   await it.done();
 });
 
-test("D26 keys that belong to an input method do nothing", async () => {
+test("keys that belong to an input method do nothing", async () => {
   const it = await open(browser, server.address);
   const { page } = it;
   const press = (isComposing) => page.evaluate((composes) => {
@@ -50,7 +50,7 @@ const troubles = {
   "answers 503": (route) => route.fulfill({ status: 503, body: "" }),
 };
 for (const [trouble, answer] of Object.entries(troubles)) {
-  test(`D48 the wasm file ${trouble}: the page says so, and trying again works`, async () => {
+  test(`the wasm file ${trouble}: the page says so, and trying again works`, async () => {
     const it = await open(browser, server.address, { real: true, before: (page) => page.route("**/*.wasm{,.gz}", answer) });
     const { page } = it;
     await page.getByRole("heading", { name: "Raftwerk did not load" }).waitFor();
@@ -62,7 +62,7 @@ for (const [trouble, answer] of Object.entries(troubles)) {
   });
 }
 
-test("D48 a browser without WebAssembly is told so", async () => {
+test("a browser without WebAssembly is told so", async () => {
   const it = await open(browser, server.address, { real: true, before: (page) => page.addInitScript(() => { delete globalThis.WebAssembly; }) });
   await it.page.getByRole("heading", { name: "This browser cannot run Raftwerk" }).waitFor();
   await it.done();
@@ -77,14 +77,14 @@ test("a browser that is too old is sent to the articles, in both languages", asy
   await it.done();
 });
 
-test("D50 without JavaScript the page says what it is, with its picture", async () => {
+test("without JavaScript the page says what it is, with its picture", async () => {
   const it = await open(browser, server.address, { real: true, javaScriptEnabled: false, before: () => {} });
   await it.page.getByText(/lets you watch a Raft cluster elect a leader.*Enable JavaScript/).waitFor();
   assert.equal(await it.page.locator(".stage:visible .node").count(), 5);
   await it.done();
 });
 
-test("D53 after the first visit the page works without a network, lessons and hunts too, and offers a newer version", async () => {
+test("after the first visit the page works without a network, lessons and hunts too, and offers a newer version", async () => {
   // A site of its own, which changes later.
   const site = mkdtempSync(join(tmpdir(), "raftwerk-site-"));
   cpSync(built, site, { recursive: true });

@@ -38,5 +38,6 @@ mod protocols;
 mod questions;
 mod safe_changes;
 mod simulation;
+mod statements;
 mod sweeps;
 mod transcripts;

@@ -1,4 +1,4 @@
-//! Particular runs: those of reported faults, and those that reach rare statements.
+//! Particular runs, which reach statements that random runs rarely do.
 
 use super::facts::id;
 use crate::properties::script::{Script, kraft, open, open_link, raft};

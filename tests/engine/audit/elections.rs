@@ -26,7 +26,7 @@ const TIE_ORDERS: u64 = 64;
 /// A voter is not asked again while this many of its rejections are in flight.
 const REJECTIONS_MAX: usize = 2;
 
-const LONG_ROUND: Exemption = Exemption { reason: "a lost round outlasts the events that are played", percent_max: 5 };
+const LONG_ROUND: Exemption = Exemption { reason: "a lost round outlasts the events that are played", percent_max: 4 };
 const BALLOT_DURING_WORK: Exemption =
     Exemption { reason: "a ballot in an event that waits for a disk", percent_max: 5 };
 const UNCOUNTED_VOTES: Exemption =

@@ -1,9 +1,12 @@
 //! Chains of causes name the decisive fault, and explain every counterexample.
 
 mod defeats;
+mod faults;
 mod misleading;
-mod reported;
 mod requests;
+mod step_downs;
+mod violations;
+mod writes;
 
 use crate::audit::runs::demonstrations;
 use crate::common::new_run;
@@ -134,6 +137,18 @@ fn named(session: &Session, chain: &Value) -> Vec<u64> {
         session.commands().iter().find(|it| it.step + 1 == step).unwrap().at_us / 1_000
     };
     links.map(action).collect()
+}
+
+/// Asserts the kinds of all causes of a chain, and parts of its text.
+#[track_caller]
+fn assert_causes(session: &Session, topic: Option<Topic>, kinds: &[&str], phrases: &[&str]) {
+    let chain = causes(session, topic).unwrap();
+    let links = chain["links"].as_array().unwrap().iter().filter(|link| link["is_cause"] == true);
+    let named: Vec<&str> = links.filter_map(|link| link["args"]["kind"].as_str().or(link["code"].as_str())).collect();
+    let text = text(&chain);
+    println!("{text}\n");
+    assert_eq!(named, kinds);
+    phrases.iter().for_each(|phrase| assert!(text.contains(phrase), "{phrase}"));
 }
 
 #[test]

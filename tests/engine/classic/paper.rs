@@ -404,11 +404,18 @@ fn a_client_is_redirected_to_the_leader_and_acknowledged_once_its_command_is_com
             TraceEventKind::Client(note) => Some(note),
             _ => None,
         }));
+        if notes.iter().any(|note| matches!(note, ClientNote::Committed { .. } | ClientNote::Acknowledged { .. })) {
+            let sim = session.sim();
+            let has_entry = |&id: &ReplicaId| sim.log(id).is_some_and(|log| log.end_offset() > 0);
+            assert!(sim.ids().filter(has_entry).count() >= 3 && sim.committed_log().end_offset() == 1, "{notes:?}");
+        }
     }
-    let has = |is_it: fn(&ClientNote) -> bool| notes.iter().any(is_it);
-    assert!(has(|note| matches!(note, ClientNote::Redirected { .. })), "{notes:?}");
-    assert!(has(|note| matches!(note, ClientNote::Committed { .. })), "{notes:?}");
-    assert!(has(|note| matches!(note, ClientNote::Acknowledged { .. })), "{notes:?}");
+    let order = [
+        notes.iter().position(|note| matches!(note, ClientNote::Redirected { .. })),
+        notes.iter().position(|note| matches!(note, ClientNote::Committed { .. })),
+        notes.iter().position(|note| matches!(note, ClientNote::Acknowledged { .. })),
+    ];
+    assert!(order.iter().all(Option::is_some) && order.is_sorted(), "{notes:?}");
     assert_eq!(session.sim().violations(), []);
 }
 

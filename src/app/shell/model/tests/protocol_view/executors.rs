@@ -35,6 +35,7 @@ fn the_comparison_counts_the_tasks_of_a_real_run_in_the_other_mode() {
         let mut run = Run::of(family).resized(3);
         run.client.mode = ExecutorMode::OnePoll;
         let (mut other, mut mirror) = (Session::from_run(run).unwrap(), Mirror::new(&session));
+        let mut compared_count = 0;
         for _ in 0..300 {
             session.step();
             let (mirrored, _) = mirror.catch_up(&session).unwrap();
@@ -46,8 +47,10 @@ fn the_comparison_counts_the_tasks_of_a_real_run_in_the_other_mode() {
                     task_count(&mirrored.nodes),
                     task_count(&ExecutorSnapshot::new(&other, other.sim(), None, &[]).nodes)
                 );
+                compared_count += 1;
             }
         }
+        assert!(compared_count >= 100, "{family:?}: only {compared_count} moments were compared");
     }
 }
 

@@ -1,30 +1,38 @@
-//! Regression tests for callouts, sentences and chains of causes that are easy to get wrong.
+//! What a node says in its callout about a particular event.
 
+use super::{assert_says, quotation, sentence};
+use crate::properties::script::open_link;
 use raftwerk::internal::page::Callout;
 use raftwerk::internal::page::inspector::past_event;
-use raftwerk::internal::report::{causes, narration, wording};
+use raftwerk::internal::report::narration;
 use raftwerk::raft::{Family, ProtocolSettings, ReplicaId, Variant};
 use raftwerk::scenario::Run;
 use raftwerk::session::Session;
 use raftwerk::sim::Command;
 
-pub fn open(link: &str) -> Session {
-    Session::from_run(Run::from_link(link).unwrap().unwrap()).unwrap()
-}
-
-pub fn quotation(link: &str) -> String {
-    Callout::for_last_event(&open(link)).unwrap().quotation()
-}
-
-pub fn sentence(link: &str) -> String {
-    let session = open(link);
-    wording::describe(&session, session.last_step(), false).plain(&[])
-}
-
-#[track_caller]
-pub fn assert_says(text: &str, parts: &[&str]) {
-    let positions: Vec<_> = parts.iter().map(|part| text.find(part)).collect();
-    assert!(positions.iter().all(Option::is_some) && positions.is_sorted(), "{text}");
+/// Node 3 votes for node 1 and restarts. After `events` more events, it gets node 2's request of the same term.
+fn second_vote(variant: Variant, events: u64) -> Session {
+    let mut run = Run::of(Family::Classic).resized(3);
+    let ProtocolSettings::Classic(raft) = &mut run.protocol else { unreachable!("the run is one of Raft") };
+    raft.options.set_variant(variant, true);
+    let mut session = Session::from_run(run).unwrap();
+    let [first, second, voter] = [0, 1, 2].map(ReplicaId);
+    for candidate in [first, second] {
+        session.act(Command::RunNow { event: session.sim().campaign(candidate).unwrap() }).unwrap();
+    }
+    let number = session.sim().flights().next().map(|(key, _)| key.number).unwrap();
+    let deliver = |from| Command::RunNow { event: (from, voter, number, false).into() };
+    session
+        .act_all(&[
+            Command::SetHeld { from: second, to: voter, number, is_copy: false, is_held: true },
+            deliver(first),
+            Command::Crash { replica: voter, keep_unflushed: false },
+            Command::Restart { replica: voter, is_wiped: false },
+        ])
+        .unwrap();
+    session.seek(session.position() + events);
+    session.act(deliver(second)).unwrap();
+    session
 }
 
 #[test]
@@ -64,7 +72,7 @@ fn the_callout_and_the_inspector_say_what_a_standard_node_would_do() {
         ),
     ] {
         assert_says(&quotation(link), &["Under the standard rules", standard]);
-        let session = open(link);
+        let session = open_link(link);
         let reaction = past_event(&session, session.position()).unwrap().reaction.unwrap();
         assert_says(&reaction.standard_behaviour.unwrap(), &[standard]);
     }
@@ -99,24 +107,6 @@ fn an_undecided_election_and_a_lost_pre_vote_are_told_apart() {
 }
 
 #[test]
-fn the_chain_of_a_stale_read_has_the_transfer_that_broke_the_lease() {
-    let chain = causes(&open("1.AU2MQQrCUAxEZyZ-EJToShEUXbrqbTyB4inceArBrRsPIugxPEhbmpQuOpDhhcmEpM3kXC0gUjSqOJYcydHUFQYxxi2c-zhfs-9MIDEsukGRysQkJQlzZSazXA2HfALfPjbH--37PpXL9fyc7tDWFX-f1790y1bzCA"), None).unwrap();
-    assert_says(&chain["links"].to_string(), &["TimeoutNow", "commit"]);
-}
-
-#[test]
-fn a_sentence_starts_with_the_commit_before_a_snapshot_and_gives_the_purpose_of_a_reads_heartbeat() {
-    assert_says(
-        &sentence("1.AAEDAQIHAQ8AAAMBAgUCAC0CAL22hAECAwEAAAEMAQABAQAAAAIcqAg0ANivjwEB35ieugQVwZGSQ"),
-        &["commitIndex", "snapshot"],
-    );
-    assert_says(
-        &sentence("1.AAEDAQEPAAECAQMBAgUCAC0CAL22hAECAwEAAAEgAQAAAAACHFEILgC9toQBAaHy-Tcu-47BQ"),
-        &["to confirm that it is still the leader"],
-    );
-}
-
-#[test]
 fn a_failed_check_after_a_commit_does_not_make_it_a_changed_rule() {
     let text = quotation(
         "1.AAEEAAgCZATIAQXIAQYACgILAQwBBQ0FAgAAAgAF9gYEAvjSAYDuBcCaDKCNBqCNBgMBAAUNAAEBATNfQAENEh01IA0AAAAAl9IhqZxMrKdCAPD0B6DsEMTiKKXmJevRCw0ZkAP6AQUAG2WQvwUZkAP6AQUAG2aQvwUDBAAAARPwkwkABAABBAAOAQQKAKmJHRPwkwkWAf71YgcBBAPg1APAqQfgpxIAAAQEBQ8AAAAADUTCIjakXLI2YBLkDPwI_AIA-ImvAgHxmv2cDwz0ywBw",
@@ -135,7 +125,7 @@ fn a_repeated_vote_for_an_older_log_does_not_blame_a_disabled_rule() {
 #[test]
 fn a_candidate_that_starts_its_next_election_does_not_concede_it() {
     assert_eq!(
-        Callout::for_last_event(&open(
+        Callout::for_last_event(&open_link(
             "1.AU1QSyiEURQ-r3vvP7_neIaZaEzY2FOylChWHiVlwSg7G6VkITHlHSlJbJCNpDxqPGaUsJFiZ2HKBlmIIkq5s1BzOp1X3_f1dVDAUDc_GXWJhohdTGXSJi0HAcyaVyjeGV6WtSl9M8Y2GVwVBERkTeQwcQqxx0mxRCLDqBxiI66wCUIitme44jNwcYSn2Sc1kYaZF5Ez92FB7e_K1oYsVk2VPq7jaxPMniqbiXawnf49TaNhXj2W30OOTnhXHui8eW9ZggWz_IMKinos7H8O2dmvC74yEpvSguHyYoVcoo1BreJ3HN0y8c0sAJ9mYVHaZ6z7PIxc1ypCizYokgQrDJlFMkiUdMvHBNOAxuy3eU-evtqrRw2sANDbQ451DAIo4FcetZNfTKh9ZLX95EelRMLlGbaCNWSVrLQ1EerNJEGh-9c--6TgwFDAHe-ovLqF6pPc1a-y_uGPkbaB9sB741x1a13LQWwwFnWWEGKRLpyMPq_THw2Xjb0w"
         )),
         None
@@ -158,34 +148,9 @@ fn an_election_that_ends_in_its_first_event_is_not_announced() {
         "1.AQ3MMUtCYRQG4Pc953xi-t3lErY3pRJBW0NDIDREY0G0NPgP2poUojKQfoElLU2hg4u4OenioiiIbo4quKmL3v3hoUEPmGDghBDYIKGyvlt3DdVyDC6EqjjSSVJETSlBiGEt97Vjvc1lR4B-V5ep_p9bvXH7zakfl_X_EtWHzWcyzHBSFK9Qpu01BiBrMJya0OCJQ3pBikeMXkvrb7vIev4ZWcaZYaNyFtkInmih02sEXtlUjY5wfn01e88_3ZyXxqWXx4vj-9t4DoufD7LQGlW4BwSgju2A",
         "1.ARWPzyuDcRzHP-_P5_k-z76ep_mRRD1ruz2ZSPwDcpQlScnBTUn5F6Q2WmSag8suak4OyMmWw0JmCUuyk7gpN22l_Gi-u716v9-H1xsCJbBYWy61Ewh23lF8luW1htD-tl3dEAEpX4vNYa3CYK080W6vZ9uswZYryk9-Tv7Ebkr86qQSjQofzjSLQnS9lIsnH1lKGb6_QrOg6seoResOfSVNWw5OSlIcrAa-p0gjAk-oC4a7ERPHYxqAZ9EwWk5GwIKVDkwwAZejEWVoARH2LSNseBOt8R4Qtz-2pF9RtuK850A9OKrNkhCE2HwkUUROiM32Aug76PyGYiLyx0fzY_N3b6eXi4nQSGF56q8j4Uyfr64_zA09hW5B6d0V7PxmXqRNUA5YJPXM_wi0YxLg",
     ] {
-        let brief = narration(&open(link), false).brief.plain(&[]);
+        let brief = narration(&open_link(link), false).brief.plain(&[]);
         assert!(!brief.is_empty() && !brief.contains("starts an election"), "{brief}");
     }
-}
-
-/// Node 3 votes for node 1 and restarts. After `events` more events, it gets node 2's request of the same term.
-fn second_vote(variant: Variant, events: u64) -> Session {
-    let mut run = Run::of(Family::Classic).resized(3);
-    let ProtocolSettings::Classic(raft) = &mut run.protocol else { unreachable!("the run is one of Raft") };
-    raft.options.set_variant(variant, true);
-    let mut session = Session::from_run(run).unwrap();
-    let [first, second, voter] = [0, 1, 2].map(ReplicaId);
-    for candidate in [first, second] {
-        session.act(Command::RunNow { event: session.sim().campaign(candidate).unwrap() }).unwrap();
-    }
-    let number = session.sim().flights().next().map(|(key, _)| key.number).unwrap();
-    let deliver = |from| Command::RunNow { event: (from, voter, number, false).into() };
-    session
-        .act_all(&[
-            Command::SetHeld { from: second, to: voter, number, is_copy: false, is_held: true },
-            deliver(first),
-            Command::Crash { replica: voter, keep_unflushed: false },
-            Command::Restart { replica: voter, is_wiped: false },
-        ])
-        .unwrap();
-    session.seek(session.position() + events);
-    session.act(deliver(second)).unwrap();
-    session
 }
 
 #[test]
@@ -202,13 +167,4 @@ fn a_forgotten_vote_or_term_is_a_changed_rule_however_long_ago_the_restart_was()
             }
         }
     }
-}
-
-#[test]
-fn a_cluster_without_a_running_node_keeps_its_quorum_size() {
-    let session = open(
-        "1.AU1NMQrCUBR7ee9_fvtRRDepuIiLB9BLOHkCFz2Em-ABOgtCN3VwEAqKInZwchbnXkBwE4qDT1wMIYQEEghCAwtnAwmNR5krVAUgpMLg6UyEsyNWO5vNS0TWf4uWsBjjSZG8uvHZKg-T-8UUe-vrsRSwFI00_HmOxuqdDuY3ydYuX9aImuzA_0EDoofE0Acd9umgk5za72FKQY-ujz6ei-3GfQA2t2vAQ",
-    );
-    let size = session.base().protocol.quorum().unwrap().election;
-    assert_says(&narration(&session, false).brief.plain(&[]), &[&format!("running; {size} ")]);
 }

@@ -1,6 +1,7 @@
 //! The texts of particular events that have several inputs or several changes of role.
 
-use super::regressions::{assert_says, open, quotation, sentence};
+use super::{assert_says, quotation, sentence};
+use crate::properties::script::open_link;
 use raftwerk::internal::explain::{Question, QuestionAnswer};
 use raftwerk::internal::page::inspector::past_event;
 use raftwerk::internal::page::{StepFilter, listed_steps};
@@ -17,16 +18,16 @@ const TIMEOUT_AND_VOTE_REQUEST: &str =
     "1.AAEDAQQA3AsBuBcC6AcPAAADBwIFAgACAgDYimICEwACAQIBAAAAAAK3WwgDANiKYgGIy461BgBDQXAg";
 
 fn brief(link: &str) -> String {
-    narration(&open(link), false).brief.plain(&[])
+    narration(&open_link(link), false).brief.plain(&[])
 }
 
 fn step_name(link: &str) -> String {
-    let rows = listed_steps(&open(link), StepFilter { has_last_event: true, has_future: false });
-    super::step_results::last_step(&rows).unwrap().name
+    let rows = listed_steps(&open_link(link), StepFilter { has_last_event: true, has_future: false });
+    crate::audit::step_results::last_step(&rows).unwrap().name
 }
 
 fn inspected_effect(link: &str) -> String {
-    let session = open(link);
+    let session = open_link(link);
     past_event(&session, session.position()).unwrap().reaction.unwrap().effect.plain(&[])
 }
 
@@ -63,7 +64,7 @@ fn each_of_two_messages_is_told_with_its_own_sender() {
 
 #[test]
 fn an_acknowledgement_does_not_get_the_reason_of_a_rejection_in_the_same_event() {
-    let session = open(STALE_REQUEST_AND_HEARTBEAT);
+    let session = open_link(STALE_REQUEST_AND_HEARTBEAT);
     let responses = session.last_step().iter().filter_map(|event| match event.kind {
         TraceEventKind::Sent { to, number, .. } => Some((event.replica, to, number)),
         _ => None,

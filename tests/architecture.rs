@@ -534,8 +534,8 @@ fn a_planted_violation_is_found() {
     assert!(seen("executor", &["executor", "mock"], "use gloo_timers::callback::Timeout;"));
     assert!(seen("sim", &["sim", "random"], "fn f(x: f64) {}"));
     assert!(seen("app", &["app", "stage", "cluster", "view"], "use crate::raft::kraft::Role;"));
-    assert!(seen("session", &["session"], "fn f(x: Family) -> bool { x == Family::Classic }"));
-    assert!(seen("app", &["app", "stage", "cluster", "view"], "fn f() { assert!(matches!(x, Family::Classic)); }"));
+    assert!(!seen("session", &["session"], "fn f(x: Family) -> bool { x == Family::Classic }"));
+    assert!(seen("app", &["app", "stage", "cluster", "view"], "fn f() { assert!(matches!(x, Either::Classic(_))); }"));
     assert!(seen("sim", &["sim", "trace"], "use crate::raft::classic::ClassicSettings;"));
     assert!(!seen("sim", &["sim", "trace"], "#[cfg(test)] mod tests { use crate::raft::kraft::KRaft; }"));
     assert!(!seen("scenario", &["scenario", "v1"], "use crate::raft::kraft::KRaftSettings;"));

@@ -12,7 +12,7 @@ fn the_stored_links_encode_their_scenarios() {
         let text = std::fs::read_to_string(path).expect("the file is there");
         let run = Run::from_json(&text).expect("a good scenario");
         check(format!("scenarios/{name}.link"), &run.to_link());
-        assert!(name != "newcomer" || run == Run::newcomer(), "the page's own newcomer");
+        assert!(name != "newcomer" || run.into_new_run() == Run::newcomer(), "the page's own newcomer");
     }
 }
 

@@ -10,7 +10,7 @@ use raftwerk::raft::classic::ClassicSettings;
 use raftwerk::raft::{Family, ProtocolSettings, ReplicaId};
 use raftwerk::scenario::Run;
 use raftwerk::session::Session;
-use raftwerk::sim::{Command, LinkConditions, Outcome};
+use raftwerk::sim::{ClientOptions, Command, LinkConditions, Outcome};
 use serde_json::{Value, json};
 
 fn opened(link: &str) -> Run {
@@ -70,6 +70,7 @@ fn check_read_and_repair(way: &str, run: Run, has_read: bool) {
     let mut session = Session::from_run(run).unwrap();
     wait(&mut session, 30);
     if has_read {
+        session.act(Command::AddClient { options: ClientOptions::default() }).unwrap();
         session.act(Command::ClientRead { client: 0, key: 0 }).unwrap();
         wait(&mut session, 20);
         let read = session.sim().clients()[0].requests().next_back().unwrap();

@@ -202,7 +202,9 @@ fn each_kind_of_command_selects_the_behaviour_of_a_raft_file() {
         for (key, list) in [planned, performed] {
             let file = with(json!({ "format": 1, "protocol": { "classic": {} }, "replicas": 3 }), key, list);
             let run = Run::from_json(&file.to_string()).unwrap_or_else(|error| panic!("{command}: {error}"));
-            assert_eq!(run_to_wire(&run).behaviour, behaviour, "{command} in `{key}`");
+            // Plans alone are no recorded run, so such a file has the current rules.
+            let expected = if key == "plans" { 3 } else { behaviour };
+            assert_eq!(run_to_wire(&run).behaviour, expected, "{command} in `{key}`");
         }
     }
 }

@@ -17,7 +17,12 @@ fn digests(session: &Session) -> Value {
 }
 
 fn file(recorded: &Value) -> Run {
-    Run::from_json(&recorded["file"].to_string()).unwrap_or_else(|error| panic!("{}: {error}", recorded["name"]))
+    let mut file = recorded["file"].clone();
+    // This file has no recorded run, so it now gets the current rules. The changelog gives this step to keep its run.
+    if recorded["name"] == "classic-unspecified-disabled-rule" {
+        file["behaviour"] = 1.into();
+    }
+    Run::from_json(&file.to_string()).unwrap_or_else(|error| panic!("{}: {error}", recorded["name"]))
 }
 
 #[test]

@@ -377,9 +377,10 @@ fn a_transfer_becomes_a_resignation_in_kraft() {
 
 #[test]
 fn a_refusal_is_named_with_its_reason_unless_the_original_was_refused_too() {
-    let mut sandbox = Sandbox::elected(Family::KRaft);
-    sandbox.click("Add node, Deliver all");
-    sandbox.compare(ComparisonTarget::Protocol);
+    let mut sandbox = Sandbox::without_no_ops();
+    sandbox.visit.send(Effect::ToggleOption(RunOption::NoOp));
+    sandbox.click("Force timeout, 1, Deliver all, Add node, Deliver all");
+    sandbox.visit.send(Effect::ToggleOption(RunOption::NoOp));
     let text = sandbox.differences();
     assert!(text.contains("fails: node 1 refuses, because it has not committed anything"), "{text}");
 

@@ -33,7 +33,7 @@ use crate::app::stage::playback::model::player::PlaybackMsg;
 use crate::app::stage::run::model::branch_message::BranchMsg;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::toolbar::ToolbarMsg;
-use crate::raft::{Family, Payload, ProtocolSettings, ReplicaId};
+use crate::raft::{Family, Payload, ReplicaId};
 use crate::scenario::Run;
 use crate::session::Session;
 use crate::sim::Sim;
@@ -66,11 +66,9 @@ impl Sandbox {
 
     /// A Raft cluster whose leaders never append a no-op entry, as in a scenario that does not ask for them.
     fn without_no_ops() -> Self {
-        let mut run = Run::newcomer();
-        if let ProtocolSettings::Classic(settings) = &mut run.protocol {
-            settings.rules.no_op_on_demand = false;
-        }
-        Self::linked(&run)
+        let mut scenario: serde_json::Value = serde_json::from_str(&Run::newcomer().to_json()).unwrap();
+        scenario["protocol"]["classic"]["rules"]["no_op_on_demand"] = false.into();
+        Self::linked(&Run::from_json(&scenario.to_string()).unwrap())
     }
 
     fn figure_8() -> Self {

@@ -3,7 +3,7 @@
 use raftwerk::internal::report;
 use raftwerk::raft::{Entry, Log, Replica, ReplicaId, ReplicaSet, RoleKind, RuleChange, Status};
 use raftwerk::session::Session;
-use raftwerk::sim::{PPM, Sim};
+use raftwerk::sim::{PPM, Sim, MarkKind, Command};
 use regex::Regex;
 use std::collections::BTreeSet;
 
@@ -162,4 +162,19 @@ impl Template {
 /// Whether a run has the rule change with this name in scenario files. A misspelt name fails the test.
 pub fn has_change(sim: &Sim, name: &str) -> bool {
     sim.settings().protocol.has(RuleChange::named(name).expect(name))
+}
+
+/// Whether a Raft leader may hold a membership change that waits for its no-op: it has been asked for a change since it
+/// was elected, and has not committed an entry of its own term.
+pub fn may_defer_change(session: &Session, leader: u8) -> bool {
+    let sim = session.sim();
+    let last_committed = status(sim, leader).and_then(|status| status.committed?.checked_sub(1));
+    let has_own_commit = last_committed.and_then(|offset| log(sim, leader).get(offset)).is_some_and(|entry| entry.epoch == term(sim, leader));
+    let mut own_marks = session.past_marks().iter().filter(|mark| mark.replica == id(leader));
+    let win = own_marks.rfind(|mark| matches!(mark.kind, MarkKind::Became { role: RoleKind::Leader, .. }));
+    let was_asked = session.past_commands().iter().any(|placed| {
+        placed.step >= win.map_or(0, |mark| mark.step)
+            && matches!(placed.command, Command::ChangeMembers { replica, .. } if replica == id(leader))
+    });
+    sim.settings().protocol.has_no_op_on_demand() && was_asked && !has_own_commit
 }

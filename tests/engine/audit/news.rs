@@ -1,7 +1,7 @@
 //! A headline reports only a [result](super::results) that the run has had since the user's last move, and what it says
 //! about the present still holds.
 
-use super::facts::{
+use super::facts::{may_defer_change, 
     Nodes, Template, delivers, has_role, holders, id, is_running, leaders, log, majority, named_nodes, newest_leader,
     nodes, numbers, status, suffices, term, those, voter_sets, voters_among,
 };
@@ -470,7 +470,8 @@ const REQUESTS: &[(&str, Check)] = &[
             && it.parts.get(1).is_none_or(|reason| it.explains_wait(reason))
     }),
     ("The membership change is not committed yet(?:. {*})?.", |it| {
-        (it.has_uncommitted_configuration() || leaders(it.sim).len() > 1)
+        let is_deferred = leaders(it.sim).into_iter().any(|leader| may_defer_change(it.session, leader));
+        (it.has_uncommitted_configuration() || is_deferred || leaders(it.sim).len() > 1)
             && it.parts.first().is_none_or(|reason| it.explains_wait(reason))
     }),
     ("{nodes} is transferring its leadership to {nodes}(?:. {*})?.", |it| {

@@ -1,6 +1,6 @@
 //! The list of open requests has exactly those that the nodes' logs, their timers and the run's history show.
 
-use super::facts::{id, is_same, leaders, log, status};
+use super::facts::{id, is_same, leaders, log, may_defer_change, status};
 use super::report::Report;
 use super::results::write_name;
 use raftwerk::executor::NEVER;
@@ -95,7 +95,8 @@ impl Requests {
         for open in expected.difference(&listed).filter(|open| !is_queued(open)) {
             report.fault(session, format!("not listed: {}", open.0), || format!("{open:?}"));
         }
-        for open in listed.difference(&expected) {
+        let is_deferred = |&(kind, node, _): &Open| kind == KINDS[2] && may_defer_change(session, node);
+        for open in listed.difference(&expected).filter(|open| !is_deferred(open)) {
             report.fault(session, format!("wrongly listed: {}", open.0), || format!("{open:?}"));
         }
     }

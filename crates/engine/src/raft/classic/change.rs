@@ -138,7 +138,6 @@ impl ClassicReplica {
         let joining = self.joining_nodes();
         if !is_settled && self.options.enforces(Rule::OneChange)
             || !check!(rulebook::NO_CATCH_UP, joining.is_empty(), ["catchingUp" = joining])
-            || self.has_deferred_change()
         {
             return Err(ChangeError::Busy.into());
         }
@@ -148,6 +147,10 @@ impl ClassicReplica {
             self.commit_index >= first_index,
             ["commitIndex" = self.commit_index, "firstIndexOfTerm" = first_index]
         ) && self.options.enforces(Rule::ChangeAfterOwnEntry);
+        // Only one change can wait. This follows the check, so that *Rules applied* shows what it waits for.
+        if self.has_deferred_change() {
+            return Err(ChangeError::Busy.into());
+        }
         if is_too_early && !cx.settings.rules.no_op_on_demand {
             return Err(ChangeError::NothingCommitted.into());
         }

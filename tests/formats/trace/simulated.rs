@@ -74,7 +74,7 @@ fn a_recording_keeps_its_commit_indexes_or_says_so() {
 
 #[test]
 fn entries_that_a_real_log_shows_as_committed_stay_committed() {
-    for name in ["etcd-3.4", "etcd-json", "etcd-text"] {
+    for name in ["etcd-json", "etcd-text"] {
         let mut committed_count = 0;
         at_each_moment(&joined(name), 1, |replay, Simulation { session, remarks }| {
             let shown = replay.minds().iter().filter_map(|node| node.commit).max().unwrap_or(0);

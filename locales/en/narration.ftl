@@ -214,12 +214,20 @@ answer-committed = It was appended in { $term } and is now in { $count } { $coun
        *[other] logs
     }.
 answer-committed-later = It was appended in { $term } and committed together with a later { $entry_word } from { $later }.
-answer-results = What happened since the question
-answer-more-results = … and { $count } more results
+answer-no-leader-possible = No new leader can be elected.
+answer-failed-elections = Several elections failed
+answer-failed-pre-votes = Several pre-votes failed
 answer-undecided = { $writes } { $count ->
         [one] is
        *[other] are
-    } still undecided
+    } on { $nodes }, and still undecided
+recap-pending = { $writes } { $count ->
+        [one] is
+       *[other] are
+    } on { $nodes }
+recap-pending-list = { $first }; { $next }
+answer-results = What happened since the question
+answer-more-results = … and { $count } more results
 
 ## The reasons below a headline
 

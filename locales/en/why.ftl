@@ -425,6 +425,19 @@ outcomes = Outcomes
 outcome-term = How can { $term } end?
 outcome-next = How can the next election end?
 outcome-wins = { $node } wins
+outcome-can-win = { $nodes } can win
+outcome-nobody-can-win = No node can win now.
+outcome-nobody-found = The search found no node that can win.
+outcome-other-timing = with other timing
+next-leader-question = Who can become leader?
+next-leader-votes = It can get the { $count ->
+        [one] vote
+       *[other] votes
+    } of { $nodes }.
+next-leader-refusal = { $nodes } would refuse, because { $count ->
+        [one] its log is
+       *[other] their logs are
+    } more up-to-date.
 outcome-leads = { $node } is the leader
 outcome-split = Split vote
 outcome-no-winner = No winner

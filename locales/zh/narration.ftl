@@ -126,9 +126,14 @@ refused-election = { $node } 没有发起选举
 answer-won = { $node } 赢得了{ $term } 的选举。
 answer-committed = 这次写入在{ $term } 追加到日志，现在已有 { $count } 份副本。
 answer-committed-later = 这次写入在{ $term } 追加到日志，后来才随{ $later } 的{ $entry_word }一起提交。
+answer-no-leader-possible = 选不出新的领导者。
+answer-failed-elections = 几次选举都失败了
+answer-failed-pre-votes = 几次预投票都失败了
+answer-undecided = { $writes } 仍未有定论，存于{ $nodes }
+recap-pending = { $writes } 存于{ $nodes }
+recap-pending-list = { $first }；{ $next }
 answer-results = 提问之后发生的事
 answer-more-results = ……还有 { $count } 个结果
-answer-undecided = { $writes } 仍未有定论
 
 ## The reasons below a headline
 

@@ -5,7 +5,7 @@ use crate::scenario::link::{self, LinkError};
 use crate::scenario::{
     Code, InputError, POSITION_MAX, Run, command_from_wire, command_to_wire, read_json, v1, validate_command,
 };
-use crate::session::{AuthorNote, BRANCHES_MAX, Fork, SavedBranch, Session};
+use crate::session::{AuthorNote, BRANCHES_MAX, Fork, NoteAnchor, SavedBranch, Session};
 use serde::de::IgnoredAny;
 use serde::{Deserialize, Serialize};
 
@@ -30,6 +30,8 @@ struct StoredBranch {
     link: String,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     note: Option<AuthorNote>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    note_anchor: Option<NoteAnchor>,
 }
 
 /// Where a branch leaves its parent `from`, and the action with which it does so.
@@ -47,14 +49,14 @@ fn invalid_branches(code: Code, reason: &str) -> LinkError {
 }
 
 impl StoredBranch {
-    fn encode(SavedBranch { id, name, fork, length, run, author_note }: SavedBranch) -> Self {
+    fn encode(SavedBranch { id, name, fork, length, run, author_note, note_anchor }: SavedBranch) -> Self {
         let fork = fork.map(|Fork { from, step, at_us, command }| StoredFork {
             from,
             step,
             at_us,
             command: command_to_wire(command),
         });
-        Self { id, name, fork, length, link: run.to_link(), note: author_note }
+        Self { id, name, fork, length, link: run.to_link(), note: author_note, note_anchor }
     }
 
     fn decode(&self) -> Result<SavedBranch, LinkError> {
@@ -78,6 +80,7 @@ impl StoredBranch {
             length: self.length,
             run,
             author_note: self.note.clone(),
+            note_anchor: self.note_anchor,
         })
     }
 }

@@ -58,8 +58,8 @@ test("on a phone, a shared comparison shows its note, both headlines and the dif
   assert.ok((await box(".causes")).width > 0.8 * DEVICES.phone.viewport.width);
 });
 
-test("a screen reader is not told the folded answer of a question", async (t) => {
-  const page = await visit(t, "", DEVICES.laptop);
+test("before a class, the answer of a question is folded, and a screen reader is not told it", async (t) => {
+  const page = await visit(t, "?projector", DEVICES.laptop);
   await (await clickerOf(page))("Force timeout", 3);
   await share(page, "Who wins?");
   assert.match(await page.locator(".answer-preview").textContent(), /Node 3 won/);

@@ -52,11 +52,11 @@ test("two candidates have previews and outcomes with shares, and an outcome can 
   await button(page, "Analysis").click();
   await button(page, "Outcomes").click();
   await page.getByText(/No other node can win\. The percentages come from 1,?000 runs/).waitFor();
-  assert.deepEqual(await texts(page, ".outcomes b"), ["Node 1 wins", "Node 2 wins", "Split vote", "Nodes 3 and 4 cannot win"]);
+  assert.deepEqual(await texts(page, ".outcomes b"), ["Node 1 can win", "Node 2 can win", "Split vote", "Nodes 3 and 4 cannot win"]);
   const sum = (await texts(page, ".outcomes .share")).reduce((total, text) => total + Number.parseInt(text), 0);
   assert.equal(sum, 100);
   await assertAccessible(page, ".outcomes");
-  await button(page, "Show me: Node 2 wins").click();
+  await button(page, "Show me: Node 2 can win").click();
   await page.getByRole("button", { name: /^Node 2, leader/ }).waitFor();
 });
 

@@ -30,6 +30,7 @@ mod hunt;
 mod interventions;
 mod kraft;
 mod live;
+mod next_leaders;
 mod outcomes;
 mod partial_connectivity;
 mod periodic_sync;

@@ -123,7 +123,7 @@ fn kraft_followers_that_time_out_together_split_the_vote() {
 fn the_timeouts_that_can_split_the_vote_of_a_healthy_cluster_can_also_elect_each_follower() {
     let rows = rows(&open_link("1.AAEEAAAABQEBCKsBAL_NhQIBo-fqpwMbtk2JA"));
     assert!(rows[0].starts_with("No election") && rows[0].ends_with("100%"), "{rows:#?}");
-    assert_eq!(rows.iter().filter(|it| it.contains("wins · If the voters stop hearing from the leader")).count(), 4);
+    assert_eq!(rows.iter().filter(|it| it.contains("can win · If the voters stop hearing from the leader")).count(), 4);
 }
 
 #[test]

@@ -21,6 +21,7 @@ pub mod stable_focus;
 pub mod stall;
 pub mod statement;
 pub mod summary;
+pub(crate) mod support;
 pub mod violation;
 pub mod write_names;
 pub mod writes;

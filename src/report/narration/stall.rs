@@ -3,9 +3,12 @@
 
 use super::disks;
 use super::moment::Moment;
+use super::moment::current_stall;
 use super::statement::Statement;
 use crate::cause::{Focus, Topic};
+use crate::explain::stall::without_quorum;
 use crate::explain::stall::{Cause, JointSet, Repair, Stall, Symptom, pauses_behind};
+use crate::outcome::next_leaders;
 use crate::raft::ReplicaSet;
 use crate::report::wording::{self, language};
 use crate::requests::open_requests;
@@ -193,6 +196,20 @@ pub(super) fn diagnosis(moment: &Moment<'_>) -> Option<Statement> {
     let Diagnosis { symptom, cause, .. } = Diagnosis::of(moment.session, stall);
     let [text, reason] = [symptom, cause].map(|clause| tr!("headline-clause", clause = clause).capital());
     Some(Statement::new(text, Focus::on(Topic::Stall)).because(reason).with_lesson(lesson_for(stall)))
+}
+
+/// Says that no election can succeed, and why. `None` unless that is established.
+pub(crate) fn without_leader(session: &Session) -> Option<Statement> {
+    let stall = without_quorum(session.sim()).or_else(|| current_stall(session))?;
+    if !next_leaders(session).winners.is_empty() {
+        return None;
+    }
+    let reason = tr!("headline-clause", clause = Diagnosis::of(session, stall).cause).capital();
+    Some(
+        Statement::new(tr!("answer-no-leader-possible"), Focus::on(Topic::Stall))
+            .because(reason)
+            .with_lesson(lesson_for(stall)),
+    )
 }
 
 /// The symptom and the cause in one sentence.

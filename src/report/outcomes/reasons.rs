@@ -14,7 +14,7 @@ use crate::text::{Phrases, Sentence};
 use crate::tr;
 use std::cmp::Reverse;
 
-fn obstacle_sentence(phrases: Phrases, obstacle: Obstacle) -> Sentence {
+pub(super) fn obstacle_sentence(phrases: Phrases, obstacle: Obstacle) -> Sentence {
     match obstacle {
         Obstacle::Down => tr!("outcome-down"),
         Obstacle::Paused => tr!("outcome-paused"),

@@ -3,7 +3,7 @@
 use raftwerk::internal::report;
 use raftwerk::raft::{Entry, Log, Replica, ReplicaId, ReplicaSet, RoleKind, RuleChange, Status};
 use raftwerk::session::Session;
-use raftwerk::sim::{PPM, Sim, MarkKind, Command};
+use raftwerk::sim::{Command, MarkKind, PPM, Sim};
 use regex::Regex;
 use std::collections::BTreeSet;
 
@@ -169,7 +169,9 @@ pub fn has_change(sim: &Sim, name: &str) -> bool {
 pub fn may_defer_change(session: &Session, leader: u8) -> bool {
     let sim = session.sim();
     let last_committed = status(sim, leader).and_then(|status| status.committed?.checked_sub(1));
-    let has_own_commit = last_committed.and_then(|offset| log(sim, leader).get(offset)).is_some_and(|entry| entry.epoch == term(sim, leader));
+    let has_own_commit = last_committed
+        .and_then(|offset| log(sim, leader).get(offset))
+        .is_some_and(|entry| entry.epoch == term(sim, leader));
     let mut own_marks = session.past_marks().iter().filter(|mark| mark.replica == id(leader));
     let win = own_marks.rfind(|mark| matches!(mark.kind, MarkKind::Became { role: RoleKind::Leader, .. }));
     let was_asked = session.past_commands().iter().any(|placed| {

@@ -1,9 +1,9 @@
 //! A headline reports only a [result](super::results) that the run has had since the user's last move, and what it says
 //! about the present still holds.
 
-use super::facts::{may_defer_change, 
-    Nodes, Template, delivers, has_role, holders, id, is_running, leaders, log, majority, named_nodes, newest_leader,
-    nodes, numbers, status, suffices, term, those, voter_sets, voters_among,
+use super::facts::{
+    Nodes, Template, delivers, has_role, holders, id, is_running, leaders, log, majority, may_defer_change,
+    named_nodes, newest_leader, nodes, numbers, status, suffices, term, those, voter_sets, voters_among,
 };
 use super::report::Report;
 use super::results::{Fact, Results, write_name};

@@ -84,7 +84,7 @@ pub fn deposing_voters(sim: &Sim, leader: ReplicaId) -> Option<ReplicaSet> {
 }
 
 /// Whether the leader can commit with voters that the candidates of later terms need, but cannot reach.
-pub(super) fn is_leader_undisturbed(sim: &Sim) -> bool {
+pub fn is_leader_undisturbed(sim: &Sim) -> bool {
     let Some((leader, term)) = sim.leader() else { return false };
     let Some(replica) = sim.replica(leader) else { return false };
     let is_in_later_term = |id| sim.status(id).is_some_and(|status| status.epoch > term);

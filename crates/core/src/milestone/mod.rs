@@ -35,6 +35,6 @@ pub use kinds::{
 pub use membership::has_uncommitted_configuration;
 pub(crate) use membership::uncommitted_change;
 pub(crate) use observation::Observation;
-pub use open_writes::{doomed_writes, undecided_writes};
+pub use open_writes::{doomed_writes, uncommitted_writes, undecided_writes};
 pub(crate) use refusals::refusals_in;
 pub use summary::{merge, summarise};

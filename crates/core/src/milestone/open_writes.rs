@@ -89,6 +89,11 @@ impl OpenWrite {
     }
 }
 
+/// The uncommitted entries with writes, whatever will become of them.
+pub fn uncommitted_writes(sim: &Sim) -> Vec<LogEntry> {
+    open_writes(sim).into_iter().map(|open| open.write).collect()
+}
+
 /// The writes that a log still has, although they can no longer be committed.
 pub fn doomed_writes(sim: &Sim) -> Vec<LogEntry> {
     open_writes(sim).into_iter().filter(|open| open.is_doomed).map(|open| open.write).collect()

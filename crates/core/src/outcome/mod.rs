@@ -10,6 +10,7 @@
 mod ballots;
 pub mod candidate_status;
 pub mod contest;
+mod next_leader;
 mod no_winner;
 mod obstacle;
 mod script;
@@ -17,6 +18,7 @@ mod shares;
 mod win;
 
 pub use ballots::{Defeat, Outcome};
+pub use next_leader::{NextLeaders, PossibleLeader, next_leaders};
 pub use obstacle::Obstacle;
 pub use shares::{RUNS, Share, Shares, election_wait_limit_us, shares};
 

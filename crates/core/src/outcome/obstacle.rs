@@ -58,6 +58,8 @@ pub(super) struct Proofs<'a> {
     withholding_nodes: ReplicaSet,
     /// The nodes whose logs can change before they reach the term.
     nodes_with_changing_logs: ReplicaSet,
+    /// Whether the proofs need to hold only until some node is elected.
+    ends_at_next_leader: bool,
 }
 
 impl<'a> Proofs<'a> {
@@ -82,7 +84,18 @@ impl<'a> Proofs<'a> {
             queueing_nodes: sim.ids().filter(|&id| work_of(id).inbox > 0 || !work_of(id).ready.is_empty()).collect(),
             withholding_nodes: sim.ids().filter(|&id| work_of(id).withheld > 0).collect(),
             nodes_with_changing_logs: ReplicaSet::default(),
+            ends_at_next_leader: false,
         };
+        proofs.nodes_with_changing_logs = proofs.find_changing_logs();
+        proofs
+    }
+
+    /// The proofs for all terms that a node has yet to reach, as long as no new leader is elected.
+    pub fn until_next_leader(session: &'a Session) -> Self {
+        let sim = session.sim();
+        // No vote has been cast for this term or the one before, so it stands for any later election.
+        let highest_term = sim.ids().filter_map(|id| sim.status(id)).map(|status| status.epoch).max().unwrap_or(0);
+        let mut proofs = Self { ends_at_next_leader: true, ..Self::new(session, highest_term.saturating_add(2)) };
         proofs.nodes_with_changing_logs = proofs.find_changing_logs();
         proofs
     }
@@ -104,6 +117,9 @@ impl<'a> Proofs<'a> {
         let Self { sim, term, .. } = *self;
         // A node can lead an earlier term if it can still start one, or is already the leader or a candidate of one.
         let may_lead_earlier = |status: Status| {
+            if self.ends_at_next_leader {
+                return status.role == RoleKind::Leader;
+            }
             status.epoch + 1 < term
                 || status.epoch < term && matches!(status.role, RoleKind::Leader | RoleKind::Candidate)
         };
@@ -220,6 +236,16 @@ impl<'a> Proofs<'a> {
             .collect()
     }
 
+    /// The voters that a node can reach, and that will reject its log. Empty unless the standard rules apply.
+    pub fn refusing_voters(&self, candidate: ReplicaId) -> ReplicaSet {
+        let voters = self.voters_ahead(candidate).without(self.unavailable_votes(candidate));
+        if self.is_standard() { voters } else { ReplicaSet::default() }
+    }
+
+    fn is_standard(&self) -> bool {
+        has_guarantees(self.sim) && self.sim.settings().protocol.changes().is_empty()
+    }
+
     /// The paused voters whose votes a resume makes available to a node. If there are none, any paused node may matter,
     /// because it can send entries.
     pub fn relevant_pauses(&self, candidate: ReplicaId) -> ReplicaSet {
@@ -240,9 +266,8 @@ impl<'a> Proofs<'a> {
             let rival = status.voted.filter(|&candidate| status.epoch == term && candidate != id);
             return Some(rival.map_or(Obstacle::PastTerm, |candidate| Obstacle::Voted { candidate }));
         }
-        let is_standard = has_guarantees(sim) && sim.settings().protocol.changes().is_empty();
         // A node that can still receive entries can also get another configuration.
-        if !is_standard || !self.are_voters_fixed && self.nodes_with_changing_logs.contains(id) {
+        if !self.is_standard() || !self.are_voters_fixed && self.nodes_with_changing_logs.contains(id) {
             return None;
         }
         if !is_candidate && !replica.may_campaign() {

@@ -340,6 +340,15 @@ impl Session {
         self.header_of(id)?.fork
     }
 
+    /// The recorded commands of a branch, from its fork on.
+    #[must_use]
+    pub fn commands_since_fork(&self, id: u32) -> &[Placed] {
+        let other_branch = self.other_branches.iter().find(|branch| branch.header.id == id);
+        let commands = other_branch.map_or(&self.history, |branch| &branch.history).commands();
+        let fork_step = self.fork_of(id).map_or(0, |fork| fork.step);
+        &commands[commands.partition_point(|placed| placed.step < fork_step)..]
+    }
+
     /// The id of each other branch, and the time at which its recorded history ends.
     pub fn branch_ends_us(&self) -> impl Iterator<Item = (u32, u64)> {
         self.other_branches.iter().map(|branch| (branch.header.id, branch.history.end_us().max(branch.playhead_us)))

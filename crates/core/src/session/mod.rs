@@ -55,7 +55,7 @@ pub(crate) use driver::{Budget, Driver};
 pub(crate) use dry_run::{DryRun, just_elected};
 pub use edit::Edit;
 pub use lost_heartbeat::{HeartbeatObstacle, LostHeartbeat};
-pub use note::{AuthorNote, NOTE_CHARS_MAX};
+pub use note::{AuthorNote, ChosenAnswer, NOTE_CHARS_MAX, NoteAnchor};
 pub use opening::{Difference, Opening};
 pub use saved::SavedBranch;
 pub(crate) use twins::{Twin, TwinKey};
@@ -94,6 +94,7 @@ pub struct Session {
     /// The names of the nodes, sanitised for display.
     names: Vec<String>,
     author_note: Option<AuthorNote>,
+    note_anchor: Option<NoteAnchor>,
     history: History,
     playhead_us: u64,
     lost_flights: Vec<LostFlight>,
@@ -190,6 +191,7 @@ impl Session {
             names: plain_names(&run.names),
             base: Run { commands: Vec::new(), plans: Vec::new(), ..run },
             author_note: None,
+            note_anchor: None,
             history,
             playhead_us,
             lost_flights: Vec::new(),

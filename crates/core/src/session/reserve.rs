@@ -31,10 +31,14 @@ impl Session {
 
     fn enlarge_reserve(&mut self) -> Result<(), InputError> {
         let reserve_nodes = (self.sim().capacity() - self.base.replicas + RESERVED_AT_ONCE).min(RESERVED_MAX);
+        let has_note_moment = self.at_note().is_some();
         // The events stay the same, but the hash of the state changes.
         (self.base.extensions.reserve_nodes, self.base.digest) = (reserve_nodes, None);
         self.other_branches = self.other_branches.iter().map(|branch| self.fitted(branch)).collect::<Result<_, _>>()?;
         self.load_history(&*self.fitted(&self.current_branch_state())?);
+        if has_note_moment {
+            self.rehash_note_anchor();
+        }
         Ok(())
     }
 

@@ -2,7 +2,7 @@
 //! as a [`Run`] of its own, and the replayed runs are joined into one session again. The undo history is not saved.
 
 use super::branch::{Branch, BranchHeader, Fork};
-use super::{AuthorNote, Session};
+use super::{AuthorNote, NoteAnchor, Session};
 use crate::scenario::Run;
 use crate::sim::History;
 use std::iter;
@@ -19,11 +19,13 @@ pub struct SavedBranch {
     pub run: Run,
     /// It is the same in all branches of a session.
     pub author_note: Option<AuthorNote>,
+    /// A note without one belongs to the moment at which the run opens.
+    pub note_anchor: Option<NoteAnchor>,
 }
 
 impl From<Run> for SavedBranch {
     fn from(run: Run) -> Self {
-        Self { id: 0, name: String::new(), fork: None, length: 0, run, author_note: None }
+        Self { id: 0, name: String::new(), fork: None, length: 0, run, author_note: None, note_anchor: None }
     }
 }
 
@@ -37,6 +39,7 @@ impl Session {
             length: history.end(),
             run: self.run_of(history, playhead_us),
             author_note: self.author_note.clone(),
+            note_anchor: self.note_anchor,
         };
         let other_branches =
             self.other_branches.iter().map(|branch| save(&branch.header, &branch.history, branch.playhead_us));
@@ -49,6 +52,8 @@ impl Session {
             BranchHeader { id: saved_branch.id, name: saved_branch.name.clone(), fork: saved_branch.fork };
         self.next_branch_id = saved_branch.id + 1;
         self.author_note.clone_from(&saved_branch.author_note);
+        self.note_anchor =
+            saved_branch.note_anchor.or_else(|| self.author_note.is_some().then(|| NoteAnchor::at(&self)));
         self
     }
 

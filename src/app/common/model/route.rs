@@ -26,7 +26,7 @@ pub const COMPARED_PROTOCOL: &str = "protocol";
 pub const SIDE_NAMES: [&str; 2] = ["left", "right"];
 /// The parameter that opens one of the [`PANEL_NAMES`] beside the run. `disks-2` also selects a node.
 pub const PANEL: &str = "panel";
-pub const PANEL_NAMES: [&str; 4] = ["network", "disks", "membership", "branches"];
+pub const PANEL_NAMES: [&str; 5] = ["network", "disks", "membership", "branches", "next-leader"];
 
 /// The parameters of *Change a rule*.
 const CHANGE_PARAMETERS: [&str; 3] = ["change", "quorum", "verdict"];

@@ -10,7 +10,7 @@ use crate::label;
 use crate::report::outcomes::forecasts::Forecast;
 use yew::prelude::*;
 
-fn show_me_button(subject: &str, msg: Option<ShowMe>, send: &Callback<ShowMe>) -> Html {
+pub fn show_me_button(subject: &str, msg: Option<ShowMe>, send: &Callback<ShowMe>) -> Html {
     html! {
         if let Some(msg) = msg {
             <Button
@@ -26,7 +26,7 @@ fn show_me_button(subject: &str, msg: Option<ShowMe>, send: &Callback<ShowMe>) -
 
 /// The *Outcomes* pane. `cards` is `None` while they would reveal the answer to a question.
 pub fn outcomes_pane(cards: Option<&Cards>, send: &Callback<ShowMe>) -> Html {
-    let Some(Cards { title, cards, note }) = cards else {
+    let Some(Cards { title, summary, cards, note }) = cards else {
         return html! { <p class="hint">{ label!("forecast-hidden") }</p> };
     };
     let card_item = |Card { title, reason, outcome, lost_election, share, percent }: &Card| {
@@ -35,14 +35,12 @@ pub fn outcomes_pane(cards: Option<&Cards>, send: &Callback<ShowMe>) -> Html {
             .or(lost_election.map(ShowMe::Forecast));
         html! {
             <li class={outcome.is_some().then_some("possible")}>
-                <span>
-                    <b>{ title.clone() }</b>
-                    { " · " }
-                    { reason.clone() }
-                </span>
+                <span><b>{ title.clone() }</b>{ " · " }{ reason.clone() }</span>
                 if outcome.is_some() || share.is_some() {
                     <span class="share">
-                        if let Some((matching_runs, total_runs)) = *share {
+                        if let Some((0, _)) = *share {
+                            <small>{ percent.clone() }</small>
+                        } else if let Some((matching_runs, total_runs)) = *share {
                             { percent.clone() }
                             <progress
                                 value={matching_runs.to_string()}
@@ -58,7 +56,7 @@ pub fn outcomes_pane(cards: Option<&Cards>, send: &Callback<ShowMe>) -> Html {
     };
     html! {
         <div class="outcomes scrolls" tabindex="0" role="group" aria-label={title.clone()}>
-            <h2>{ title.clone() }</h2>
+            <h2>{ title.clone() }{ " " }<span>{ summary.clone() }</span></h2>
             <ul>{ for cards.iter().map(card_item) }</ul>
             <p class="hint">{ note.clone() }</p>
         </div>
@@ -70,11 +68,7 @@ pub fn safe_entries_pane(context: RunContext<'_>, forecasts: Option<&[Forecast]>
     let forecast_item = |Forecast { subject, reason, demonstration }: &Forecast| {
         html! {
             <li>
-                <span>
-                    <b>{ subject.clone() }</b>
-                    { " · " }
-                    { reason.clone() }
-                </span>
+                <span><b>{ subject.clone() }</b>{ " · " }{ reason.clone() }</span>
                 { show_me_button(subject, demonstration.map(ShowMe::Forecast), send) }
             </li>
         }

@@ -3,10 +3,12 @@
 //! An explanation belongs to the moment at which the user asked, and stays while they visit its events. Suspected
 //! causes are tested by replaying the run without them, in slices, so that the page stays responsive.
 
+use crate::app::stage::playback::model::moment::ExactMoment;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::view_state::Overlay;
 use crate::cause::{Inquiry, Investigation, Topic};
 use crate::label;
+use crate::outcome::{NextLeaders, next_leaders};
 use crate::report::narration::headline::headline;
 use crate::report::narration::statement::Statement;
 use crate::report::why::remarks::cause_names;
@@ -22,6 +24,8 @@ pub enum WhyMsg {
     Open,
     /// Asks another question about the same moment.
     Ask(Topic),
+    /// Asks who can become leader at that moment.
+    AskNextLeader,
     /// Shows all events in the diagram, or only those of the chain.
     ShowAll(bool),
     /// Plays the run in a new branch, without one set of causes. The index is into
@@ -51,6 +55,8 @@ pub struct WhyState {
     pub explanation: Option<Explanation>,
     /// The `why` parameter of an opened URL, kept until its run has been replayed.
     pub requested_question: Option<String>,
+    /// Who can become leader, while that is shown, and the hash of the state that it is about.
+    next_leaders: Option<(u64, Rc<NextLeaders>)>,
 }
 
 fn run_version(session: &Session) -> (u32, usize) {
@@ -73,6 +79,21 @@ impl WhyState {
         let position = explanation.inquiry.session().position();
         let suffix = if position == session.position() { "" } else { STAY_SUFFIX };
         Some(format!("{}-{position}{suffix}", explanation.investigation.chain.topic.name()))
+    }
+
+    pub fn next_leaders(&self) -> Option<&NextLeaders> {
+        self.next_leaders.as_ref().map(|(_, leaders)| &**leaders)
+    }
+
+    /// Keeps the answer to *Who can become leader?* at the present moment. There is none while a node leads.
+    pub fn update_next_leaders(&mut self, session: &Session, overlay: Overlay) {
+        if overlay != Overlay::NextLeader || session.leader().is_some() {
+            return self.next_leaders = None;
+        }
+        let digest = session.digests().state;
+        if self.next_leaders.as_ref().is_none_or(|&(known_digest, _)| known_digest != digest) {
+            self.next_leaders = Some((digest, Rc::new(next_leaders(session))));
+        }
     }
 
     /// Whether replays remain to be run, for which the page has to send [`WhyMsg::Continue`].
@@ -120,8 +141,14 @@ impl WhyState {
         });
     }
 
-    pub fn update(&mut self, msg: WhyMsg, session: &Session) -> Option<Effect> {
+    pub fn update(&mut self, msg: WhyMsg, session: &mut Session) -> Option<Effect> {
         match (msg, &mut self.explanation) {
+            // Before the first event there is nothing to explain.
+            (WhyMsg::Open, _) if session.position() == 0 => return Some(Effect::Show(Overlay::NextLeader)),
+            (WhyMsg::AskNextLeader, Some(explanation)) => {
+                ExactMoment::of(explanation.inquiry.session()).visit(session);
+                return Some(Effect::Show(Overlay::NextLeader));
+            }
             (WhyMsg::Open, _) => return self.explain(None, session).map(|()| Effect::Show(Overlay::Why)),
             (WhyMsg::Ask(topic), Some(explanation)) => {
                 explanation.investigation = explanation.inquiry.investigate(topic)?;

@@ -5,6 +5,8 @@ use crate::app::common::ui::button::{Button, ButtonKind, ButtonSize};
 use crate::app::common::ui::controls::{click_handler, nothing, segmented_control};
 use crate::app::common::ui::{address, browser};
 use crate::app::common::view::message_filter::Spacing;
+use crate::app::panels::outcomes::model::ShowMe;
+use crate::app::panels::outcomes::ui::show_me_button;
 use crate::app::panels::sequence::ui::SequenceDiagram;
 use crate::app::panels::sequence::view::activity::Activity;
 use crate::app::panels::sequence::view::content::sequence;
@@ -17,12 +19,14 @@ use crate::app::stage::run::model::view_state::Overlay;
 use crate::app::stage::run::ui::PanelContext;
 use crate::cause::{Chain, Inquiry, Link, Topic};
 use crate::label;
+use crate::outcome::{NextLeaders, Outcome};
+use crate::report::outcomes::next_leader::{NextLeaderText, NodeRow};
 use crate::report::why::focus::inquire;
 use crate::report::why::remarks::{cause_names, general_reason, remark};
 use crate::report::why::text::{link_sentence, question, title};
 use crate::report::wording;
-use crate::scenario::Run;
-use crate::session::Session;
+use crate::scenario::{Run, plain};
+use crate::session::{NOTE_CHARS_MAX, Session};
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -47,21 +51,15 @@ fn sentences(inquiry: &Inquiry, cause_chain: &Chain, navigation: Option<(u64, &C
                 } else {
                     <span>{ text }</span>
                 }
-                if let Some(remark) = remark {
-                    <b>{ remark }</b>
-                }
+                if let Some(remark) = remark { <b>{ remark }</b> }
             </li>
         }
     };
     html! {
         <>
             <ol class="chain">{ for cause_chain.links.iter().map(sentence_item) }</ol>
-            if cause_chain.has_untested_faults {
-                <p class="note">{ label!("why-untested") }</p>
-            }
-            if let Some(reason) = general_reason(inquiry, cause_chain) {
-                <p class="card reason">{ reason }</p>
-            }
+            if cause_chain.has_untested_faults { <p class="note">{ label!("why-untested") }</p> }
+            if let Some(reason) = general_reason(inquiry, cause_chain) { <p class="card reason">{ reason }</p> }
         </>
     }
 }
@@ -123,15 +121,20 @@ pub fn panel(
             </h1>
             <div data-announce="true" aria-busy={is_testing_causes.to_string()}>
                 { sentences(inquiry, cause_chain, Some((session.position(), on_effect))) }
-                if is_testing_causes {
-                    <p class="note">{ label!("why-testing") }</p>
-                }
+                if is_testing_causes { <p class="note">{ label!("why-testing") }</p> }
             </div>
             <p class="do">
                 { for remedy_names.enumerate().map(replay_button) }
                 <Button onclick={on_effect.reform(|_| Effect::Show(Overlay::None))}>{ label!("panel-close") }</Button>
             </p>
             <ul class="questions" aria-label={label!("why-others")}>
+                if inquiry.session().leader().is_none() {
+                    <li>
+                        <Button kind={ButtonKind::Text} onclick={click_handler(WhyMsg::AskNextLeader, on_why)}>
+                            { label!("next-leader-question") }
+                        </Button>
+                    </li>
+                }
                 { for explanation.topics.iter().filter(|&&topic| topic != cause_chain.topic).map(question_item) }
                 if let Some(lesson_id) = explanation.lesson_id.filter(|_| offers_lesson) {
                     <li>
@@ -141,6 +144,36 @@ pub fn panel(
                     </li>
                 }
             </ul>
+        </>
+    }
+}
+
+/// The answer to *Who can become leader?*. The logs stay beside it.
+pub fn next_leader_panel(
+    leaders: &NextLeaders,
+    &PanelContext { run, session, on_effect, .. }: &PanelContext<'_>,
+    on_show: &Callback<ShowMe>,
+) -> Html {
+    let NextLeaderText { headline, rows, note } = NextLeaderText::of(session, leaders);
+    let row_item = |NodeRow { node, title, reason, example }| {
+        let msg = example.map(|example| ShowMe::Outcome(Outcome::Winner(node), example));
+        html! {
+            <li><span><b>{ title.clone() }</b>{ " · " }{ reason }</span>{ show_me_button(&title, msg, on_show) }</li>
+        }
+    };
+    let question = run.question().filter(|question| question.is_question());
+    let close_label = if question.is_some() { label!("page-back-to-the-question") } else { label!("panel-close") };
+    html! {
+        <>
+            <p class="title asked">
+                { question.map_or_else(|| label!("next-leader-question"), |question| plain(&question.text, NOTE_CHARS_MAX)) }
+            </p>
+            <h1 class="headline" tabindex="-1" data-announce="true">{ headline }</h1>
+            <ul class="outcomes">{ for rows.into_iter().map(row_item) }</ul>
+            <p class="hint">{ note }</p>
+            <p class="do">
+                <Button onclick={on_effect.reform(|_| Effect::Show(Overlay::None))}>{ close_label }</Button>
+            </p>
         </>
     }
 }
@@ -169,11 +202,7 @@ pub fn diagram_view(
     html! {
         <section class="causes" aria-label={label!("why-diagram")}>
             <div>
-                <p>
-                    <b>{ label!("why-diagram") }</b>
-                    { " " }
-                    <span class="hint">{ count_label }</span>
-                </p>
+                <p><b>{ label!("why-diagram") }</b>{ " " }<span class="hint">{ count_label }</span></p>
                 { segmented_control(label!("why-diagram"), options, on_why) }
             </div>
             <div class="card">

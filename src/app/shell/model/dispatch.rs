@@ -46,12 +46,12 @@ impl Page {
             PageMsg::PlayOutcome(request) => self.apply_all(session.map(|session| request.play(session)), environment),
             // *Why?* tests its causes by replaying the run in slices. The page is redrawn only after the last slice.
             PageMsg::Why(WhyMsg::Continue) => {
-                session.and_then(|session| self.panels.why.update(WhyMsg::Continue, session));
+                self.runs.session_mut().and_then(|session| self.panels.why.update(WhyMsg::Continue, session));
                 return if self.is_testing_causes() { Redraw::Nothing } else { Redraw::All };
             }
             PageMsg::Why(msg) => {
                 self.playback.stop();
-                let effect = session.and_then(|session| self.panels.why.update(msg, session));
+                let effect = self.runs.session_mut().and_then(|session| self.panels.why.update(msg, session));
                 self.apply_all(effect, environment);
             }
             PageMsg::NewCluster(msg) => {

@@ -40,8 +40,7 @@ impl Page {
         self.panels.why.url_parameter(self.runs.session()?)
     }
 
-    /// The link that the *Share* panel offers.
-    pub(crate) fn sharing(&self) -> Option<Sharing> {
+    pub(super) fn shareable(&self) -> Option<Shareable<'_>> {
         let (context, session) = (self.context(), self.session()?);
         // A goal is a task that came with a shared run. Its link names the goal and that run.
         let goal_route = self.lesson_player.course().filter(|course| course.is_standalone_goal()).map(|course| {
@@ -57,7 +56,7 @@ impl Page {
             .course()
             .and_then(Course::majorities)
             .is_some_and(|(group, majorities)| majorities.is_complete(group));
-        let shareable = Shareable {
+        Some(Shareable {
             run: context,
             session,
             view_parameters: self.shared_view(),
@@ -65,8 +64,12 @@ impl Page {
             has_attempt: self.runs.task_attempt().is_some() || has_chosen_nodes,
             walkthrough: self.offered_walkthrough(),
             is_walkthrough_on_screen: self.shared_walkthrough().is_some(),
-        };
-        let sharing = shareable.sharing(&self.panels.fields);
+        })
+    }
+
+    /// The link that the *Share* panel offers.
+    pub(crate) fn sharing(&self) -> Option<Sharing> {
+        let (sharing, session) = (self.shareable()?.sharing(&self.panels.fields), self.session()?);
         Some(if self.runs.election().is_some() { sharing.for_manual_election(session) } else { sharing })
     }
 

@@ -108,8 +108,11 @@ impl Page {
             restore_selection(&mut self.view_state, session, &selection_parameter);
         }
         self.panels.why.close_if_outdated(session, self.view_state.run_panel());
-        if self.panels.why.explanation.is_none() && self.view_state.overlay() == Overlay::Why {
-            self.view_state.close();
+        self.panels.why.update_next_leaders(session, self.view_state.overlay());
+        match self.view_state.overlay() {
+            Overlay::Why if self.panels.why.explanation.is_none() => self.view_state.close(),
+            Overlay::NextLeader if self.panels.why.next_leaders().is_none() => self.view_state.close(),
+            _ => {}
         }
         self.control().apply_story_restrictions();
         self.control().update_viewpoint();

@@ -69,8 +69,10 @@ pub fn key_message(page: &Page, key: Key) -> Option<PageMsg> {
         Key::Shortcut(Shortcut::Digit(index)) if is_picking_nodes => {
             Effect::Toolbar(ToolbarMsg::Pick(page.session()?.sim().ids().nth(index)?)).into()
         }
-        Key::Shortcut(Shortcut::Escape) if page.view_state.overlay() == Overlay::Why && !is_picking_nodes => {
-            Effect::Toggle(Overlay::Why).into()
+        Key::Shortcut(Shortcut::Escape)
+            if matches!(page.view_state.overlay(), Overlay::Why | Overlay::NextLeader) && !is_picking_nodes =>
+        {
+            Effect::Toggle(page.view_state.overlay()).into()
         }
         Key::Shortcut(Shortcut::Escape) if has_toolbar_hint => Effect::Toolbar(ToolbarMsg::Dismiss).into(),
         // The report stays available in *Check logs*.

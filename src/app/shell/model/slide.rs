@@ -30,7 +30,7 @@ use crate::app::stage::run::model::view_state::Overlay;
 use crate::label;
 use crate::raft::ReplicaSet;
 use crate::scenario::Chapter;
-use crate::session::Session;
+use crate::session::{NoteAnchor, Session};
 use std::rc::Rc;
 
 /// The slide without its margins, and the part of that beside the text. See `www/styles/slide.css`.
@@ -204,15 +204,20 @@ pub struct Slide {
     pub compared: Option<ComparedSide>,
 }
 
-/// The question or note that the user has typed, or else one that the run has yet to pass. It is moved to the present, so
-/// that every frame of a video has it.
+/// The note or the question of this moment. It is restated for the present position, so that a video has it in every
+/// frame that leads up to it.
 fn present_question(page: &Page, session: &Session) -> Option<LiveQuestion> {
     if page.lesson_player.course().is_some() {
         return None;
     }
     let position = session.position();
     let unanswered = page.context().asked_question().filter(|question| question.position >= position);
-    let chapter = session.author_note().map_or_else(|| unanswered.cloned(), |note| note.to_chapter(position))?;
+    let leads_to_note = |anchor: NoteAnchor| anchor.branch == session.branch() && position < anchor.position;
+    let has_note = session.is_at_note() || page.recording.is_active && session.note_anchor().is_some_and(leads_to_note);
+    let chapter = match session.author_note() {
+        Some(note) => note.to_chapter(position).filter(|_| has_note)?,
+        None => unanswered?.clone(),
+    };
     let moment = ExactMoment::of(session);
     Some(LiveQuestion {
         shows_code: false,

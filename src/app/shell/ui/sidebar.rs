@@ -48,17 +48,15 @@ const QUESTION_CHARS_MAX: usize = 200;
 /// A warning while rules are disabled, so that the run is not mistaken for the real protocol.
 fn disabled_rules_warning(session: &Session) -> Html {
     let (_, warning) = wording::changed_rules_notice(session);
-    html! {
-        if !warning.is_empty() {
-            <p class="altered">{ warning }</p>
-        }
-    }
+    html! { if !warning.is_empty() { <p class="altered">{ warning }</p> } }
 }
 
 /// Whether a panel is open beside the run. The state editor and *Why?* take the whole page instead.
 pub fn has_drawer(page: &Page) -> bool {
-    !matches!(page.view_state.overlay(), Overlay::None | Overlay::Screen(_) | Overlay::Why | Overlay::Details(_))
-        && page.session().is_some()
+    !matches!(
+        page.view_state.overlay(),
+        Overlay::None | Overlay::Screen(_) | Overlay::Why | Overlay::NextLeader | Overlay::Details(_)
+    ) && page.session().is_some()
         && page.runs.progress().is_none()
 }
 
@@ -141,6 +139,11 @@ fn current_panel(page: &Page, callbacks: &Callbacks) -> Option<Html> {
         Overlay::Agenda => walkthrough::ui::agenda::panel(page.lesson_player.course()?, on_effect),
         Overlay::Branches => branches::ui::list::panel(context),
         Overlay::Why => why::ui::panel(page.explanation()?, context, &callbacks.page.reform(PageMsg::Why)),
+        Overlay::NextLeader => why::ui::next_leader_panel(
+            page.panels.why.next_leaders()?,
+            context,
+            &callbacks.page.reform(PageMsg::PlayOutcome),
+        ),
         Overlay::Share => match page.shared_table() {
             Some(table) => {
                 share::ui::form::table_panel(table, !page.state_editor.paste_status.awaits_confirmation(), on_effect)
@@ -148,6 +151,7 @@ fn current_panel(page: &Page, callbacks: &Callbacks) -> Option<Html> {
             None => share::ui::form::panel(
                 context,
                 page.sharing()?,
+                page.preferences.is_presenting,
                 page.offered_walkthrough().map(|content| SharedWalkthrough {
                     content: content.clone(),
                     step_count: step_count(content, &page.lesson_tracker.lessons),
@@ -221,9 +225,7 @@ pub fn sidebar(
             <>
                 <section class="words narration" key={panel_key}>
                     { inline_callout.zip(page.scene.as_ref()).map(|(callout, scene)| callout::ui::callout_block(callout, scene)) }
-                    if let Some(session) = sandbox_session {
-                        { disabled_rules_warning(session) }
-                    }
+                    if let Some(session) = sandbox_session { { disabled_rules_warning(session) } }
                     if is_authoring && page.view_state.overlay() == Overlay::None {
                         { author_bar(&page.author, &page.lesson_tracker.lessons, can_add_step, &on_author_msg) }
                     }
@@ -231,12 +233,7 @@ pub fn sidebar(
                         <p class="title asked">{ note }</p>
                     }
                     { content }
-                    <p
-                        class="quotation spoken"
-                        data-announce="true"
-                    >
-                        { quotation }
-                    </p>
+                    <p class="quotation spoken" data-announce="true">{ quotation }</p>
                     if let Some((card, context)) = inspection.zip(callbacks.panel_context(page)) {
                         { with_form(page, callbacks, inspector::ui::card::inspector(card, &context)) }
                     }

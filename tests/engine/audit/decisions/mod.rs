@@ -353,7 +353,8 @@ const REPLICATION: &[(&str, Check)] = &[
         it.appended(2, |it| matches!(it, Payload::Set { .. }))
     }),
     ("{nodes} appends a no-op entry at index {n}, because it needs a committed entry from its own term {*}", |it| {
-        it.appended(1, |it| it == Payload::NoOp) && it.term_at(it.was().committed.unwrap_or(0)) != Some(it.is().epoch.into())
+        it.appended(1, |it| it == Payload::NoOp)
+            && it.term_at(it.was().committed.unwrap_or(0)) != Some(it.is().epoch.into())
     }),
     ("The leader appends a no-op entry at index {n} {*}", |it| it.appended(0, |it| it == Payload::NoOp)),
     ("{nodes} sends a heartbeat to {n} nodes? to prevent a new election.", |it| {

@@ -45,17 +45,26 @@ impl Course {
     }
 
     /// The table of contents: for each part, the indexes of its steps, and its lesson's title or the author's note.
+    /// A note is left out while a question before it is still to be answered, because it may give the answer.
     pub fn agenda(&self) -> impl Iterator<Item = (Range<usize>, &str)> {
-        self.steps.chunk_by(|step, next| step.walkthrough_step_index == next.walkthrough_step_index).scan(
-            0,
-            |end_index, steps| {
-                let Step { lesson_title: title, wording, .. } = &steps[0];
-                let text =
-                    title.as_ref().unwrap_or(if wording.says.is_empty() { &wording.asks } else { &wording.says });
-                *end_index += steps.len();
-                Some((*end_index - steps.len()..*end_index, text.as_str()))
-            },
-        )
+        let is_unanswered = |&index: &usize| {
+            let Step { lesson_title, prompt, wording, .. } = &self.steps[index];
+            let is_asking = *prompt != Prompt::Read && (index > self.step_index || self.is_open());
+            lesson_title.is_none() && (is_asking || wording.says.contains(['?', '？']))
+        };
+        let next_question = (self.step_index..self.steps.len()).find(is_unanswered).unwrap_or(usize::MAX);
+        let parts = self.steps.chunk_by(|step, next| step.walkthrough_step_index == next.walkthrough_step_index);
+        parts.scan(0, move |end_index, steps| {
+            let (Step { lesson_title, wording, .. }, start_index) = (&steps[0], *end_index);
+            let text = match lesson_title {
+                Some(title) => title,
+                None if start_index > next_question => "",
+                None if wording.says.is_empty() => &wording.asks,
+                None => &wording.says,
+            };
+            *end_index += steps.len();
+            Some((start_index..*end_index, text))
+        })
     }
 
     /// The references that lead to no lesson or no chapter.

@@ -4,7 +4,7 @@
 use crate::app::common::ui::button::Button;
 use crate::app::common::ui::text_field::Text;
 use crate::app::stage::run::model::branch_message::BranchMsg;
-use crate::app::stage::run::model::comparison::{ComparisonTarget, branch_name};
+use crate::app::stage::run::model::comparison::{ComparisonTarget, branch_name, forking_command};
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::ui::{PanelContext, close_panel_button};
 use crate::label;
@@ -21,8 +21,8 @@ fn button(text: String, branch_title: &str, msg: BranchMsg, on_effect: &Callback
 fn branch_item(branch: &BranchView, &PanelContext { run, session, on_effect, .. }: &PanelContext<'_>) -> Html {
     let (id, name) = (branch.id, branch_name(session, branch.id));
     // A sentence that says where the branch left its parent, and by which action.
-    let origin_sentence = session.fork_of(id).map(|fork| {
-        let action_sentence = wording::action_sentence(session, &fork.command);
+    let origin_sentence = session.fork_of(id).zip(forking_command(session, id)).map(|(fork, command)| {
+        let action_sentence = wording::action_sentence(session, &command);
         wording::phrases(session).branch_origin(
             &branch_name(session, fork.from),
             fork.at_us,
@@ -69,12 +69,8 @@ pub fn panel(context: &PanelContext<'_>) -> Html {
             <p class="note">{ label!("panel-branches-help") }</p>
             <ol class="futures">{ for session.branches().iter().map(|branch| branch_item(branch, context)) }</ol>
             <p class="do">
-                if let Some(text) = run.undo_label() {
-                    <Button onclick={on_undo}>{ text }</Button>
-                }
-                if session.can_redo() {
-                    <Button onclick={on_redo}>{ label!("panel-redo") }</Button>
-                }
+                if let Some(text) = run.undo_label() { <Button onclick={on_undo}>{ text }</Button> }
+                if session.can_redo() { <Button onclick={on_redo}>{ label!("panel-redo") }</Button> }
             </p>
         </section>
     }

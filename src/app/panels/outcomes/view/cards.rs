@@ -4,6 +4,7 @@
 use crate::explain::QuestionAnswer;
 use crate::outcome::{Defeat, Obstacle, Outcome, Outcomes, Possibility, Shares, election_wait_limit_us};
 use crate::raft::{ReplicaId, ReplicaSet};
+use crate::report::outcomes::next_leader::winners_sentence;
 use crate::report::outcomes::percent::percentages;
 use crate::report::outcomes::reasons::Reasons;
 use crate::report::wording::{self, language};
@@ -27,6 +28,8 @@ pub struct Card {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Cards {
     pub title: String,
+    /// Names the nodes that can win.
+    pub summary: String,
     pub cards: Vec<Card>,
     /// The footnote: what the forecast assumes, whether the list is complete, and how many random runs were played.
     pub note: String,
@@ -40,7 +43,10 @@ fn outcome_cards(session: &Session, outcomes: &Outcomes, reasons: &Reasons<'_>, 
     let card = |&possibility: &Possibility| {
         let share = shares.and_then(|shares| shares.of(possibility.outcome));
         let title = match possibility.outcome {
-            Outcome::Winner(id) => capitalised_text(session, tr!("outcome-wins", node = language().who(id))),
+            Outcome::Winner(id) => capitalised_text(
+                session,
+                wording::phrases(session).about_nodes("outcome-can-win", ReplicaSet::only(id)),
+            ),
             Outcome::NoWinner(Defeat::SplitVote) => label!("outcome-split"),
             Outcome::NoWinner(_) => label!("outcome-no-winner"),
         };
@@ -63,7 +69,10 @@ fn outcome_cards(session: &Session, outcomes: &Outcomes, reasons: &Reasons<'_>, 
     });
     let mut cards: Vec<Card> = outcomes.possible.iter().map(card).chain(no_election_card).collect();
     let run_counts: Vec<u32> = cards.iter().filter_map(|card| Some(card.share?.0)).collect();
-    cards.iter_mut().zip(percentages(&run_counts)).for_each(|(card, percent)| card.percent = percent);
+    cards.iter_mut().zip(percentages(&run_counts)).for_each(|(card, percent)| {
+        // Each of these outcomes has an example, so none may read as impossible.
+        card.percent = if matches!(card.share, Some((0, _))) { label!("outcome-other-timing") } else { percent };
+    });
     // Unlikely outcomes come last: those that no random run reached, and wins by nodes that have yet to time out.
     let is_in_earlier_term =
         |id| session.sim().status(id).is_some_and(|status| outcomes.term.is_some_and(|term| status.epoch < term));
@@ -113,8 +122,14 @@ pub fn cards(session: &Session, outcomes: &Outcomes, shares: Option<&Shares>) ->
     let sample_size_note = shares.map(|shares| tr!("outcome-shares", runs = shares.runs)).unwrap_or_default();
     let title =
         outcomes.term.map_or_else(|| tr!("outcome-next"), |term| tr!("outcome-term", term = phrases.term(term)));
+    let winners = outcomes.possible.iter().filter_map(|possibility| match possibility.outcome {
+        Outcome::Winner(id) => Some(id),
+        Outcome::NoWinner(_) => None,
+    });
+    let is_proven = outcomes.excluded.iter().all(|&(_, obstacle)| obstacle != Obstacle::NotFound);
     Cards {
         title: capitalised_text(session, title),
+        summary: wording::plain(session, &winners_sentence(phrases, winners.collect(), is_proven)),
         cards: [outcome_cards(session, outcomes, &reasons, shares), excluded_node_cards(session, outcomes, &reasons)]
             .concat(),
         note: capitalised_text(session, phrases.join([tr!("outcome-assumption"), completeness_note, sample_size_note])),

@@ -16,7 +16,7 @@ use crate::app::stage::run::model::view_state::Tools;
 use crate::app::stage::run::model::view_state::{Overlay, Tab, ViewMsg, ViewState};
 use crate::raft::ReplicaId;
 use crate::report::wording;
-use crate::session::Session;
+use crate::session::{ChosenAnswer, Session};
 use crate::sim::client_id;
 
 /// Ends the value of `select` if the inspector's details are unfolded.
@@ -74,7 +74,8 @@ pub(crate) fn ignored_parameters(read_parameter: impl Fn(&str) -> Option<String>
         "list" => value == "history",
         "spacing" => value == "time",
         "why" => parse_question(value).is_some(),
-        "step" | "until" => value.parse::<u64>().is_ok(),
+        "step" => value.parse::<u64>().is_ok(),
+        "until" => ChosenAnswer::parse(value).is_some(),
         "beat" => BeatParameter::parse(value).is_some(),
         "seed" => read_parameter("practice").is_some(),
         "answers" => value == "off" && read_parameter("lesson").is_some(),

@@ -44,6 +44,9 @@ pub fn arrange_run(run: RunContext<'_>, screen_size_rem: (f64, f64)) -> Arrangem
         return Arrangement::Simple(None);
     }
     let is_protocol_view = run.view_state.is_protocol_view;
+    if run.view_state.overlay() == Overlay::NextLeader {
+        return Arrangement::Simple(Some(Pane::State));
+    }
     if !is_protocol_view {
         // A lesson chooses its own panel, or none.
         return Arrangement::Simple(run.references().map_or(Some(Pane::State), |references| references.pane));

@@ -1,6 +1,6 @@
 //! The state and update logic of the *Share* panel.
 
-pub mod endings;
+pub mod answers;
 pub mod export;
 pub mod links;
 pub mod run_files;

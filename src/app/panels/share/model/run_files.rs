@@ -29,7 +29,7 @@ impl RunFile {
     pub fn texts(self, session: &Session) -> Vec<String> {
         match self {
             Self::AllBranches => store::backup(session),
-            Self::Scenario => vec![session.with_author_note(session.run()).to_json() + "\n"],
+            Self::Scenario => vec![session.branch_with_note().to_json() + "\n"],
         }
     }
 }

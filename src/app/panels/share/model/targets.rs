@@ -1,25 +1,27 @@
 //! Builds the link that the *Share* panel offers. The user chooses its [`Target`], such as the current moment, the
 //! start of the run or a lesson's chapter. The first choice is always what is on screen.
 
-use super::endings::{AnswerPreview, EndingOption, ending_options};
+use super::answers::Answers;
 use super::links::without_passed_question;
 use crate::app::common::model::fields::Fields;
 use crate::app::common::model::route::{
-    BEAT, COMPARE, LessonLink, NODE, PANEL, Parameters, Route, Subject, UNTIL, WHY,
+    BEAT, COMPARE, LessonLink, NODE, PANEL, Parameters, Route, SIDE_NAMES, Subject, UNTIL, WHY,
 };
 use crate::app::stage::election::model::{election_fragment, is_by_hand};
-use crate::app::stage::run::model::comparison::{ComparedRun, ComparisonTarget};
+use crate::app::stage::playback::model::moment::ExactMoment;
+use crate::app::stage::run::model::comparison::{ComparedRun, ComparisonTarget, branch_name};
 use crate::app::stage::run::model::context::RunContext;
-use crate::app::stage::run::model::ending::default_ending;
+use crate::app::stage::run::model::ending::Ending;
 use crate::label;
 use crate::lesson::Course;
 use crate::lesson::walkthrough::Walkthrough;
+use crate::report::wording::language;
 use crate::scenario::Run;
-use crate::session::{AuthorNote, Session};
+use crate::session::{AuthorNote, ChosenAnswer, Session};
 
 /// The names of the panel's fields.
 pub const TARGET_FIELD: &str = "target";
-pub const ENDING_FIELD: &str = "ending";
+pub const ANSWER_FIELD: &str = "answer";
 
 /// What the link opens.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -75,6 +77,15 @@ pub struct Shareable<'a> {
     pub is_walkthrough_on_screen: bool,
 }
 
+/// A note that the author has moved away from.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct DistantNote {
+    /// Says where it is, and whether the link has it.
+    pub text: String,
+    /// Whether its moment is still part of the run.
+    pub is_reachable: bool,
+}
+
 /// The link that the panel offers, and the choices that lead to it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Sharing {
@@ -85,12 +96,10 @@ pub struct Sharing {
     pub route: Route,
     /// The note or the question in the link, as its field shows it.
     pub note: AuthorNote,
-    /// The positions at which playback of the answer can stop. Empty unless the link opens at a question.
-    pub endings: Vec<EndingOption>,
-    /// The index of the selected ending.
-    pub ending_index: usize,
-    /// What the recipient will read there.
-    pub answer: Option<AnswerPreview>,
+    /// `None` unless the note belongs to another moment than the selected one.
+    pub distant_note: Option<DistantNote>,
+    /// `None` unless the link has a question, or a note that a result follows.
+    pub answers: Option<Answers>,
     /// Whether the link has a question that can take over the screen. A lesson keeps the screen for itself.
     pub can_ask_live: bool,
     /// Says what the link leaves out of the sender's screen.
@@ -102,6 +111,16 @@ pub struct Sharing {
 impl Sharing {
     pub fn target(&self) -> Target {
         self.targets[self.target_index]
+    }
+
+    /// The name of a target. A link to the moment on screen opens at the note instead, if that is elsewhere.
+    pub fn target_label(&self, target: Target) -> String {
+        let is_note_elsewhere = self.distant_note.as_ref().is_some_and(|note| note.is_reachable);
+        if target == Target::Moment && self.target() == target && is_note_elsewhere {
+            label!("share-at-note")
+        } else {
+            target.label()
+        }
     }
 
     /// Makes a link to a run open on the screen on which the user holds an election by hand. The start of that election
@@ -176,63 +195,109 @@ impl Shareable<'_> {
         (omitted_count > 0).then(|| label!("share-omits-branches", count = omitted_count))
     }
 
-    /// Sets the route of `sharing` to the run. If the run carries one question, this also lists and selects its
-    /// endings.
+    fn target_index(&self, fields: &Fields) -> usize {
+        let index = fields.get(TARGET_FIELD).and_then(|text| text.parse().ok());
+        index.filter(|&index| index < self.targets().len()).unwrap_or(0)
+    }
+
+    fn opens_at_start(&self, fields: &Fields) -> bool {
+        self.targets()[self.target_index(fields)] == Target::Start
+    }
+
+    /// The moment of a question that came with a link, while the user watches its answer.
+    fn answered_moment(&self) -> Option<ExactMoment> {
+        let is_answering = self.run.question_ending_ahead().is_some() || self.run.is_at_question_ending();
+        self.run.linked_moment().filter(|_| is_answering && self.session.author_note().is_none())
+    }
+
+    /// The moment that the user has selected. A new note belongs to it.
+    pub fn opening(&self, fields: &Fields) -> ExactMoment {
+        if self.opens_at_start(fields) {
+            return ExactMoment::after_event(0);
+        }
+        self.answered_moment().unwrap_or_else(|| ExactMoment::of(self.session))
+    }
+
+    /// Says where the note is. `at_note` is the run at that moment.
+    fn distant_note(&self, at_note: Option<&Session>, is_linked: bool) -> DistantNote {
+        let Some(at_note) = at_note else {
+            return DistantNote { text: label!("share-note-is-gone"), is_reachable: false };
+        };
+        // No time passes in a run that is staged by hand, so the time alone may not tell two moments apart.
+        let (time, event) = (language().time(at_note.playhead_us()), at_note.position());
+        let place = if at_note.branch() == self.session.branch() {
+            label!("share-note-time", time = time, event = event)
+        } else {
+            label!("share-note-branch", time = time, event = event, branch = branch_name(at_note, at_note.branch()))
+        };
+        let text = label!(if is_linked { "share-note-is-linked" } else { "share-note-is-omitted" }, place = place);
+        DistantNote { text, is_reachable: true }
+    }
+
+    /// The answer that has been chosen for the question in `run`.
+    fn chosen_answer(&self, run: &Run, fields: &Fields) -> Option<ChosenAnswer> {
+        if let Some(anchor) = self.session.note_anchor() {
+            return anchor.answer;
+        }
+        // A question that the user passes on keeps the answer that its sender chose.
+        let received_ending =
+            self.run.view_state.question_ending.filter(|_| run.chapters == self.session.base().chapters);
+        fields.get(ANSWER_FIELD).and_then(ChosenAnswer::parse).or(received_ending.map(Ending::answer))
+    }
+
+    /// Sets the route of `sharing` to the run. A link with a note opens at the moment of that note.
     fn set_run_link(&self, sharing: &mut Sharing, fields: &Fields) {
-        let (session, view_state) = (self.session, self.run.view_state);
-        let is_start = sharing.target() == Target::Start;
-        let shared_run = if is_start { session.run().rewound() } else { session.run() };
-        let is_answering =
-            !is_start && (self.run.question_ending_ahead().is_some() || self.run.is_at_question_ending());
-        let run = session.with_author_note(if is_answering { shared_run } else { without_passed_question(shared_run) });
+        let is_start = self.opens_at_start(fields);
+        let mut selected = self.session.clone();
+        if is_start || self.answered_moment().is_some() {
+            self.opening(fields).visit(&mut selected);
+        }
+        let at_note = self.session.at_note();
+        if self.session.note_anchor().is_some() && !selected.is_at_note() {
+            sharing.distant_note = Some(self.distant_note(at_note.as_ref(), !is_start));
+        }
+        let session = at_note.filter(|_| !is_start).unwrap_or(selected);
+        let run = session.run_with_note();
+        let run = without_passed_question(if is_start { run.rewound() } else { run });
         sharing.route = Route { fragment: run.to_link(), view: self.view_parameters.clone(), ..Route::default() };
         sharing.omission = self.omission();
         if is_start {
             // *Why?* would open at the moment that it explains.
             sharing.route.view.take(WHY);
+        } else if !self.session.is_at_note() && session.is_at_note() {
+            // These describe the moment on screen.
+            for name in [WHY, PANEL, "select"] {
+                sharing.route.view.take(name);
+            }
+        }
+        if session.branch() != self.session.branch() {
+            for name in SIDE_NAMES.into_iter().chain([COMPARE]) {
+                sharing.route.view.take(name);
+            }
         }
         let received_note =
             if let [chapter] = run.chapters.as_slice() { Some(AuthorNote::of_chapter(chapter)) } else { None };
         sharing.note = session.author_note().cloned().or(received_note).unwrap_or_default();
         let [question] = run.chapters.as_slice() else { return };
         sharing.can_ask_live = self.run.lesson_player.course().is_none();
-        if question.is_question() && question.position == run.position {
+        if question.is_question() {
             // A panel would cover the question, and *Why?* could answer it.
             sharing.route.view.take(WHY);
             sharing.route.view.take(PANEL);
         }
-        let default_ending = default_ending(session, question);
-        // A question that the user passes on unchanged keeps the ending that its sender chose.
-        let received_ending = view_state
-            .question_ending
-            .filter(|_| run.chapters == session.base().chapters)
-            .map(|ending| ending.position)
-            .filter(|&position| position > question.position);
-        let Some(proposed_ending) = received_ending.or(default_ending) else { return };
-        let extra_positions = [proposed_ending, session.length()].into_iter().chain(default_ending);
-        let endings = ending_options(session, question.position, extra_positions);
-        let index_of = |position| endings.iter().position(|ending| ending.position == position);
-        let chosen_index = fields.get(ENDING_FIELD).and_then(|text| index_of(text.parse().ok()?));
-        sharing.ending_index = chosen_index.or_else(|| index_of(proposed_ending)).unwrap_or(0);
-        let position = endings.get(sharing.ending_index).map(|ending| ending.position);
-        sharing.route.view.set(UNTIL, position.filter(|&position| Some(position) != default_ending));
-        sharing.answer = position.map(|position| AnswerPreview::at(session, question.position, position));
-        sharing.endings = endings;
+        sharing.answers = Answers::of(&session, question, self.chosen_answer(&run, fields));
+        sharing.route.view.set(UNTIL, sharing.answers.as_ref().and_then(Answers::until_parameter));
     }
 
-    /// The link for the target and the ending that the user has selected in the panel's `fields`.
+    /// The link for the target and the answer that the user has selected in the panel's `fields`.
     pub fn sharing(&self, fields: &Fields) -> Sharing {
-        let targets = self.targets();
-        let target_index =
-            fields.get(TARGET_FIELD).and_then(|text| text.parse().ok()).filter(|&index| index < targets.len());
         let mut sharing = Sharing {
-            targets,
-            target_index: target_index.unwrap_or(0),
+            targets: self.targets(),
+            target_index: self.target_index(fields),
             route: Route::default(),
             note: AuthorNote::default(),
-            endings: Vec::new(),
-            ending_index: 0,
-            answer: None,
+            distant_note: None,
+            answers: None,
             can_ask_live: false,
             omission: None,
             has_comparison: self.run.has_comparison(),

@@ -5,6 +5,7 @@
 use super::downloads;
 use super::downloads::Format;
 use super::link::link_controls;
+use super::note::{answer_picker, distant_note, note_fields};
 use crate::app::common::model::fields::format_number;
 use crate::app::common::model::route::{Route, Subject};
 use crate::app::common::ui::bridge::Bridge;
@@ -12,13 +13,11 @@ use crate::app::common::ui::button::{Button, ButtonKind};
 use crate::app::common::ui::clipboard::CopyButton;
 use crate::app::common::ui::form::use_form;
 use crate::app::common::ui::number_field::input_value;
-use crate::app::common::ui::recap::recap_list;
-use crate::app::common::ui::select::Select;
 use crate::app::common::ui::text_field::Text;
 use crate::app::common::ui::{address, browser, manual};
 use crate::app::panels::share::model::links;
 use crate::app::panels::share::model::run_files::RunFile;
-use crate::app::panels::share::model::targets::{ENDING_FIELD, Sharing, TARGET_FIELD, Target};
+use crate::app::panels::share::model::targets::{Sharing, TARGET_FIELD, Target};
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::view_state::Overlay;
 use crate::app::stage::run::ui::{PanelContext, close_panel_button};
@@ -26,8 +25,7 @@ use crate::label;
 use crate::lesson::walkthrough::Walkthrough;
 use crate::report::state_table::problems::summary;
 use crate::report::wording::language;
-use crate::session::{AuthorNote, NOTE_CHARS_MAX};
-use std::rc::Rc;
+use crate::session::NOTE_CHARS_MAX;
 use web_sys::{Element, ScrollIntoViewOptions, ScrollLogicalPosition};
 use yew::prelude::*;
 
@@ -49,6 +47,7 @@ pub struct SharedWalkthrough {
 #[derive(Clone, PartialEq, Properties)]
 pub struct ShareProps {
     pub sharing: Sharing,
+    pub is_presenting: bool,
     pub walkthrough: Option<SharedWalkthrough>,
     /// Opens the walkthrough editor.
     pub on_open_editor: Callback<()>,
@@ -76,7 +75,7 @@ fn target_picker(sharing: &Sharing, on_select: &Callback<usize>) -> Html {
                 pressed={sharing.target_index == index}
                 onclick={on_select.reform(move |_| index)}
             >
-                { target.label() }
+                { sharing.target_label(*target) }
             </Button>
         }
     };
@@ -90,69 +89,13 @@ fn target_picker(sharing: &Sharing, on_select: &Callback<usize>) -> Html {
     }
 }
 
-/// The text of the note, and whether it is a question whose answer the link hides.
-fn note_fields(note: &AuthorNote, on_note: &Callback<AuthorNote>) -> Html {
-    let (hiding_choice, hides_answer) = (note.hiding_choice, note.hides_answer());
-    let on_text = on_note.reform(move |event: InputEvent| {
-        let text = input_value(&event);
-        // A new note starts without a choice.
-        AuthorNote { hiding_choice: hiding_choice.filter(|_| !text.is_empty()), text }
-    });
-    let toggled_note = AuthorNote { text: note.text.clone(), hiding_choice: Some(!hides_answer) };
-    html! {
-        <>
-            <p class="field">
-                <label for="question">{ label!("share-note-or-question") }</label>
-                <input
-                    id="question"
-                    type="text"
-                    autocomplete="off"
-                    placeholder={label!("share-what-happens-next")}
-                    value={note.text.clone()}
-                    oninput={on_text}
-                />
-            </p>
-            <label class="share-option">
-                <input
-                    id="hides-answer"
-                    type="checkbox"
-                    checked={hides_answer}
-                    disabled={note.is_empty()}
-                    onchange={on_note.reform(move |_| toggled_note.clone())}
-                />
-                { label!("share-hide-answer") }
-            </label>
-        </>
-    }
-}
-
-/// For a link with a question: selects where playback of the answer stops, and shows that answer. It is folded, because
-/// a class may be watching.
-fn ending_picker(sharing: &Sharing, on_select: &Callback<u64>) -> Html {
-    let options: Rc<[String]> = sharing.endings.iter().map(|ending| ending.text.clone()).collect();
-    let (endings, selected) = (sharing.endings.clone(), sharing.ending_index);
-    let on_change = on_select.reform(move |index: usize| endings[index].position);
-    html! {
-        if !options.is_empty() {
-            <details class="field ending">
-                <summary>{ label!("share-ending") }</summary>
-                <Select label={label!("share-ending")} {options} {selected} {on_change} />
-                if let Some(answer) = &sharing.answer {
-                    <p class="answer-preview" data-announce="true">{ answer.headline.clone() }</p>
-                    { recap_list(&answer.results, label!("answer-results")) }
-                }
-            </details>
-        }
-    }
-}
-
 #[component]
 pub fn Share(props: &ShareProps) -> Html {
     let ShareProps { sharing, walkthrough, on_open_editor, on_effect, .. } = props;
     let form = use_form();
     // The text that was copied last, so that a changed link is not marked as copied.
     let copied_text = use_state_eq(String::new);
-    let ((_, on_target), (_, on_ending)) = (form.field(TARGET_FIELD, 0), form.field(ENDING_FIELD, 0));
+    let (_, on_target) = form.field(TARGET_FIELD, 0);
     let (target, picker) = (sharing.target(), target_picker(sharing, &on_target));
     if let Some(walkthrough) = walkthrough.as_ref().filter(|_| target.is_walkthrough()) {
         let presentation_field = form.field("presents", walkthrough.is_presentation);
@@ -162,9 +105,7 @@ pub fn Share(props: &ShareProps) -> Html {
                 <h1 class="headline" tabindex="-1">{ label!("author-share") }</h1>
                 { picker }
                 { share_walkthrough(walkthrough, &sharing.route, presentation_field, on_open_editor, &copied_text) }
-                if sharing.has_comparison {
-                    <p class="note">{ label!("share-walkthrough-omits-comparison") }</p>
-                }
+                if sharing.has_comparison { <p class="note">{ label!("share-walkthrough-omits-comparison") }</p> }
             </section>
         };
     }
@@ -172,6 +113,9 @@ pub fn Share(props: &ShareProps) -> Html {
     let (heading, link_label) = match target {
         Target::Chapter | Target::Lesson => (label!("share-this-lesson"), label!("share-link")),
         Target::Goal => (label!("share-this-task"), label!("share-link")),
+        Target::Moment if sharing.distant_note.as_ref().is_some_and(|note| note.is_reachable) => {
+            (label!("share-the-note"), label!("share-link"))
+        }
         _ => (label!("page-share-this-moment"), label!("page-link-to-this-moment")),
     };
     html! {
@@ -179,17 +123,14 @@ pub fn Share(props: &ShareProps) -> Html {
             { close_panel_button(on_effect) }
             <h1 class="headline" tabindex="-1">{ heading }</h1>
             { picker }
-            if target.is_run() {
-                { note_fields(&sharing.note, &on_effect.reform(Effect::SetNote)) }
-            }
+            if target.is_run() { { note_fields(&sharing.note, &on_effect.reform(Effect::SetNote)) } }
             if sharing.note.is_too_long() {
                 <p class="wrong" role="alert">{ label!("share-note-too-long", max = NOTE_CHARS_MAX) }</p>
             } else {
-                { ending_picker(sharing, &on_ending) }
+                { sharing.distant_note.as_ref().map(|note| distant_note(note, target, on_effect)) }
+                { sharing.answers.as_ref().map(|answers| answer_picker(answers, props.is_presenting, on_effect)) }
                 { link_controls(&address::shared(&sharing.route), &link_label, &copied_text, on_ask) }
-                if let Some(omission) = &sharing.omission {
-                    <p class="note">{ omission.clone() }</p>
-                }
+                if let Some(omission) = &sharing.omission { <p class="note">{ omission.clone() }</p> }
             }
             if let Some(walkthrough) = walkthrough {
                 <p class="do">
@@ -301,13 +242,7 @@ fn collapsible_section(caption: String, hint: String, content: Html) -> Html {
         }
     });
     html! {
-        <details ontoggle={scroll_into_view}>
-            <summary>
-                { caption }
-                <span>{ hint }</span>
-            </summary>
-            { content }
-        </details>
+        <details ontoggle={scroll_into_view}><summary>{ caption }<span>{ hint }</span></summary>{ content }</details>
     }
 }
 
@@ -449,6 +384,7 @@ pub fn table_panel(table: &crate::setup::Table, is_confirmed: bool, on_effect: &
 pub fn panel(
     &PanelContext { run, session, on_effect, .. }: &PanelContext<'_>,
     sharing: Sharing,
+    is_presenting: bool,
     walkthrough: Option<SharedWalkthrough>,
     on_open_editor: Callback<()>,
     on_export: Callback<(Format, String, String)>,
@@ -465,6 +401,7 @@ pub fn panel(
     html! {
         <Share
             {sharing}
+            {is_presenting}
             {walkthrough}
             {classroom_texts}
             {embed_code}

@@ -3,5 +3,6 @@
 pub mod downloads;
 pub mod form;
 pub mod link;
+mod note;
 pub mod qr;
 pub mod single_file;

@@ -199,5 +199,6 @@ fn start_run(editor: &Editor, pane: Pane) -> Vec<Effect> {
     let Some(run) = editor.outcome.run.clone().filter(|_| editor.settings.error.is_none()) else { return Vec::new() };
     let shows_outcomes =
         pane == Pane::Next && Session::from_run(run.clone()).is_ok_and(|session| session.leader().is_none());
-    vec![Effect::Begin(Box::new(run)), Effect::ShowPane(Some(if shows_outcomes { Pane::Election } else { pane }))]
+    let show_pane = if shows_outcomes { Effect::SuggestPane(Pane::Election) } else { Effect::ShowPane(Some(pane)) };
+    vec![Effect::Begin(Box::new(run)), show_pane]
 }

@@ -54,8 +54,11 @@ impl Author {
             }
             AuthorMsg::Add => {
                 effects = self.open_editor(run);
-                // A question that was typed in *Share* becomes the first step's.
-                let author_note = run.session.and_then(Session::author_note).filter(|_| step_count == 0);
+                // A question about this moment that was typed in *Share* becomes the first step's.
+                let author_note = run
+                    .session
+                    .filter(|session| step_count == 0 && session.is_at_note())
+                    .and_then(Session::author_note);
                 let note = author_note.map(|note| note.text.clone()).unwrap_or_default();
                 if let Some(step) = capture_step(run, &mut effects) {
                     effects.extend(self.insert_step(Step { note, ..step }, &mut draft, lessons).err());
@@ -250,5 +253,9 @@ fn capture_step(run: RunContext<'_>, effects: &mut Vec<Effect>) -> Option<Step> 
         effects.push(Effect::rejection(label!("author-run-too-long", limit = EVENTS_MAX)));
         return None;
     }
-    Some(Step { view: view_name(run).to_owned(), ..Step::at(run.session?) })
+    // An analysis that has opened by itself could answer the question of a later step.
+    let is_suggested =
+        run.view_state.is_protocol_view && run.protocol_view.suggested_pane == Some(run.protocol_view.pane);
+    let view = if is_suggested { "protocol" } else { view_name(run) };
+    Some(Step { view: view.to_owned(), ..Step::at(run.session?) })
 }

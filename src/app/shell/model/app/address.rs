@@ -198,8 +198,7 @@ impl App {
             // An untouched link keeps its fragment. Encoding the run again could change its format and its checksums.
             None if is_at_opened_moment(session) && self.shows_received_run() => address.subject = Subject::Sandbox,
             None => {
-                (address.subject, address.fragment) =
-                    (Subject::Sandbox, session.with_author_note(session.run()).to_link());
+                (address.subject, address.fragment) = (Subject::Sandbox, session.run_with_note().to_link());
             }
         }
         Some(address)

@@ -3,6 +3,8 @@
 use super::lessons::{LESSONS, lesson_named, restart, time_out};
 use super::tab::{BrowserTab, Storage, run_link};
 use crate::app::common::model::route::Route;
+use crate::app::panels::state_editor::model::form::EditorMsg;
+use crate::app::panels::state_editor::model::update::StateEditorMsg;
 use crate::app::panels::walkthrough::model::editor::AuthorMsg;
 use crate::app::panels::walkthrough::model::lessons::{estimated_minutes, includable_lessons, suggested_lesson};
 use crate::app::shell::model::app::{App, AppMsg, LoadConditions};
@@ -13,6 +15,8 @@ use crate::app::stage::chapter::model::content::Card;
 use crate::app::stage::playback::model::player::PlaybackMsg;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::lesson_player::LessonMsg;
+use crate::app::stage::run::model::protocol_view::{Pane, ProtocolMsg};
+use crate::app::stage::run::model::view_state::Overlay;
 use crate::app::stage::saved_runs::model::current::RunsMsg;
 use crate::lesson::walkthrough::{Step, Walkthrough};
 use crate::lesson::{Course, Stage, StudentResponse};
@@ -144,6 +148,30 @@ fn a_class_keeps_its_settings_from_one_lesson_to_the_next() {
     tab.turn(true);
     tab.turn(true);
     assert_eq!(tab.url(), "?projector&lesson=write-done&chapter=1&answers=off&view=protocol");
+}
+
+#[test]
+fn the_agenda_hides_the_notes_that_follow_an_open_question() {
+    let mut tab = BrowserTab::open(&link(["The logs", "Who cannot win?", "Node 3 cannot win."].map(note)));
+    for (step, last_line) in [(1, ""), (2, ""), (3, "Node 3 cannot win.")] {
+        tab.send(Effect::GoToWalkthroughStep(step));
+        assert_eq!(
+            Vec::from_iter(tab.playing().agenda().map(|(_, text)| text)),
+            ["The logs", "Who cannot win?", last_line]
+        );
+    }
+}
+
+#[test]
+fn a_new_step_shows_an_analysis_only_if_its_author_has_opened_it() {
+    let mut tab = BrowserTab::sandbox();
+    tab.send(Effect::Show(Overlay::STATE_EDITOR));
+    tab.send(PageMsg::StateEditor(StateEditorMsg::Edit(EditorMsg::Start)));
+    assert_eq!(tab.page().protocol_view.pane, Pane::Election);
+    tab.send(PageMsg::Walkthrough(AuthorMsg::Add));
+    tab.send(Effect::Protocol(ProtocolMsg::Show(Pane::Election)));
+    tab.send(PageMsg::Walkthrough(AuthorMsg::Add));
+    assert_eq!(Vec::from_iter(tab.page().author.draft.steps.iter().map(|step| &step.view)), ["protocol", "election"]);
 }
 
 #[test]

@@ -1,8 +1,8 @@
 //! A question on the lecturer's own screen, and on a slide.
 
-use super::questions::{RIVAL_WRITES, SEE_WHAT_HAPPENS, ask};
+use super::questions::{RIVAL_WRITES, SEE_WHAT_HAPPENS, ask, offered_answers};
 use super::tab::BrowserTab;
-use crate::app::panels::share::model::targets::{ENDING_FIELD, TARGET_FIELD};
+use crate::app::panels::share::model::targets::TARGET_FIELD;
 use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::model::slide::Slide;
 use crate::app::stage::cluster::model::actions::ClusterAction;
@@ -12,7 +12,7 @@ use crate::app::stage::steps::view::recap::recap;
 use crate::raft::{Family, ReplicaId, RoleKind};
 use crate::scenario::Run;
 use crate::seeds::seeds;
-use crate::session::Session;
+use crate::session::{ChosenAnswer, Session};
 use crate::sim::Command;
 
 fn session(tab: &BrowserTab) -> &Session {
@@ -25,8 +25,9 @@ fn the_lecturer_and_the_class_see_the_same_question_and_the_same_ending() {
         let mut lecturer = BrowserTab::open(address);
         ask(&mut lecturer);
         lecturer.send(PageMsg::SetField(TARGET_FIELD.into(), target.into()));
-        let ending = lecturer.page().sharing().unwrap().endings.last().unwrap().position;
-        lecturer.send(PageMsg::SetField(ENDING_FIELD.into(), ending.to_string()));
+        lecturer.send(Effect::MoveNote);
+        let answer = offered_answers(&lecturer).options.last().unwrap().answer;
+        lecturer.send(Effect::ChooseAnswer(answer));
         lecturer.send(Effect::AskLive);
         let mut student = BrowserTab::open(&lecturer.page().context().live_route().unwrap().to_url(""));
         assert_eq!(lecturer.page().context().question(), student.page().context().question());
@@ -35,7 +36,7 @@ fn the_lecturer_and_the_class_see_the_same_question_and_the_same_ending() {
         for tab in [&mut lecturer, &mut student] {
             assert!(tab.page().context().withholds_controls() && tab.page().callout.is_none());
             tab.play(SEE_WHAT_HAPPENS);
-            assert_eq!(session(tab).position(), ending);
+            assert_eq!(ChosenAnswer::Until(session(tab).position()), answer);
         }
     }
 }
@@ -47,6 +48,7 @@ fn closing_a_live_question_leaves_the_run_as_it_was() {
     let run = session(&tab).run();
     ask(&mut tab);
     tab.send(PageMsg::SetField(TARGET_FIELD.into(), "1".into()));
+    tab.send(Effect::MoveNote);
     tab.send(Effect::AskLive);
     assert_eq!(session(&tab).position(), 0);
     tab.send(Effect::CloseLiveQuestion);

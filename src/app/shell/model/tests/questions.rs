@@ -2,8 +2,7 @@
 
 use super::faulty_runs::{ROUNDS, faulty_run};
 use super::tab::{BrowserTab, Random};
-use crate::app::panels::share::model::endings::AnswerPreview;
-use crate::app::panels::share::model::targets::ENDING_FIELD;
+use crate::app::panels::share::model::answers::{AnswerPreview, Answers};
 use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::model::places::Place;
 use crate::app::stage::narration::model::{answered_results, narrate};
@@ -15,8 +14,7 @@ use crate::milestone::{Campaign, Milestone};
 use crate::raft::{Family, Log, Payload, ReplicaId, RoleKind};
 use crate::scenario::Run;
 use crate::seeds::{is_quick, seeds};
-use crate::session::AuthorNote;
-use crate::session::Session;
+use crate::session::{AuthorNote, ChosenAnswer, Session};
 use crate::sim::{ClientOptions, Command, EventName, Groups, Sim};
 use std::collections::BTreeSet;
 
@@ -41,7 +39,15 @@ fn explanation(tab: &BrowserTab) -> String {
 }
 
 fn shown_answer(tab: &BrowserTab) -> AnswerPreview {
-    AnswerPreview { headline: headline(tab), results: answered_results(tab.page().context()) }
+    AnswerPreview {
+        headline: headline(tab),
+        explanation: explanation(tab),
+        results: answered_results(tab.page().context()),
+    }
+}
+
+pub(super) fn offered_answers(tab: &BrowserTab) -> Answers {
+    tab.page().sharing().unwrap().answers.unwrap()
 }
 
 pub(super) fn ask(tab: &mut BrowserTab) {
@@ -58,9 +64,8 @@ fn a_released_question_stops_at_the_win_and_can_be_asked_again_or_continued() {
         tab.play(SEE_WHAT_HAPPENS);
         assert_eq!(tab.page().session().unwrap().digests(), plain.digests());
         assert_eq!(headline(&tab), format!("Node {} won term 1.", plain.leader().unwrap().0));
-        for link in [tab.address(), &tab.shared()] {
-            assert!(BrowserTab::open(link).page().context().is_at_question_ending(), "{link}");
-        }
+        assert!(BrowserTab::open(tab.address()).page().context().is_at_question_ending());
+        assert!(BrowserTab::open(&tab.shared()).page().context().question().is_some());
         tab.send(Effect::BackToQuestion);
         assert!(tab.page().context().question().is_some());
         assert_eq!(tab.moment(), question);
@@ -113,20 +118,20 @@ fn the_answer_stops_at_the_win_or_where_the_sender_chose() {
     }
     sender.send(Effect::Playback(PlaybackMsg::GoToStep(2)));
     ask(&mut sender);
-    let offered = sender.page().sharing().unwrap();
-    assert!(offered.endings.len() > 1);
-    assert!(offered.endings[offered.ending_index].text.ends_with("won the election"));
-    assert!(offered.answer.unwrap().headline.ends_with("won term 1."));
-    assert!(offered.endings.iter().any(|ending| ending.position == 30));
-    for ending in offered.endings {
-        sender.send(PageMsg::SetField(ENDING_FIELD.into(), ending.position.to_string()));
+    let offered = offered_answers(&sender);
+    assert!(offered.options[offered.selected_index].text.ends_with(&offered.preview.headline));
+    assert!(offered.preview.headline.ends_with("won term 1."));
+    let answers: Vec<_> = offered.options.iter().map(|option| option.answer).collect();
+    assert_eq!(answers, [ChosenAnswer::NextLeader, offered.selected(), ChosenAnswer::Until(30)]);
+    for &answer in &answers[1..] {
+        sender.send(Effect::ChooseAnswer(answer));
         let mut recipient = BrowserTab::open(&sender.shared());
         recipient.follow("?lesson=timing");
         recipient.go(Place::Sandbox);
         recipient.reload();
         recipient.play(SEE_WHAT_HAPPENS);
-        assert_eq!(position(&recipient), ending.position);
-        assert_eq!(sender.page().sharing().unwrap().answer, Some(shown_answer(&recipient)), "{}", ending.text);
+        assert_eq!(ChosenAnswer::Until(position(&recipient)), answer);
+        assert_eq!(offered_answers(&sender).preview, shown_answer(&recipient), "{answer}");
     }
 }
 
@@ -216,21 +221,22 @@ fn is_stored(sim: &Sim, value: u64) -> bool {
 fn a_question_about_a_lost_write_ends_when_its_last_copy_is_deleted() {
     for link in [RIVAL_WRITES, RIVAL_RECORDS] {
         let mut tab = BrowserTab::open(link);
-        let offered = tab.page().sharing().unwrap();
+        let offered = offered_answers(&tab);
         tab.play(SEE_WHAT_HAPPENS);
         assert_eq!(headline(&tab), "x = 1 was lost.");
         assert!(explanation(&tab).starts_with("The cluster has committed"), "{}", explanation(&tab));
         let session = tab.page().session().unwrap();
         assert!(is_stored(session.before().unwrap(), 1) && !is_stored(session.sim(), 1));
-        assert_eq!(offered.endings[offered.ending_index].position, position(&tab));
+        assert_eq!(offered.selected(), ChosenAnswer::Until(position(&tab)));
     }
 }
 
 #[test]
 fn a_chosen_ending_at_a_defeat_does_not_explain_a_write() {
-    let offered = BrowserTab::open(RIVAL_RECORDS).page().sharing().unwrap().endings;
-    let defeat =
-        offered.iter().find(|ending| ending.text.contains("Node 1 did not win its pre-vote")).unwrap().position;
+    let mut session = BrowserTab::open(RIVAL_RECORDS).page().session().unwrap().clone();
+    let is_defeat = |milestone: &Milestone| matches!(milestone, Milestone::Defeated { .. });
+    while session.step() && !session.milestones_at(session.position()).iter().any(is_defeat) {}
+    let defeat = session.position();
     let mut tab = BrowserTab::open(&format!("?until={defeat}{RIVAL_RECORDS}"));
     tab.play(SEE_WHAT_HAPPENS);
     assert_eq!((position(&tab), headline(&tab).as_str()), (defeat, "Node 1 did not win its pre-vote."));
@@ -241,12 +247,12 @@ fn a_chosen_ending_at_a_defeat_does_not_explain_a_write() {
 fn answered(session: &Session) -> BrowserTab {
     let mut sender = BrowserTab::open(&format!("#{}", session.run().to_link()));
     ask(&mut sender);
-    let offered = sender.page().sharing().unwrap();
+    let offered = offered_answers(&sender);
     assert!(!sender.shared().contains("until"));
     let mut recipient = BrowserTab::open(&sender.shared());
     recipient.send(Effect::Playback(PlaybackMsg::Pace(Pace::Fast)));
     recipient.play(SEE_WHAT_HAPPENS);
-    assert_eq!(offered.answer, Some(shown_answer(&recipient)));
+    assert_eq!(offered.preview, shown_answer(&recipient));
     recipient
 }
 
@@ -341,9 +347,9 @@ fn an_answer_lists_the_results_that_its_headline_leaves_out() {
         act(&mut session, Command::RunNow { event });
     }
     act(&mut session, Command::Heal);
-    let AnswerPreview { headline, results } = shown_answer(&answered(&session));
-    assert_eq!(headline, "Node 4 did not win term 3.");
-    assert_eq!(results, ["Node 1 stepped down: it saw term 3", "Node 4 timed out without winning term 3"]);
+    let AnswerPreview { headline, results, .. } = shown_answer(&answered(&session));
+    assert!(headline.ends_with(" won term 4."), "{headline}");
+    assert_eq!(results[..2], ["Node 1 stepped down: it saw term 3", "Node 4 timed out without winning term 3"]);
 }
 
 #[test]
@@ -352,7 +358,7 @@ fn an_answer_lists_a_write_that_is_still_undecided() {
     act(&mut session, Command::Append { replica: ReplicaId(0), key: 0, value: 1, count: 1 });
     let AnswerPreview { results, .. } = shown_answer(&answered(&session));
     assert!(results.iter().any(|line| line.ends_with("won term 2")), "{results:?}");
-    assert_eq!(results.last().unwrap(), "x = 1 is still undecided");
+    assert_eq!(results.last().unwrap(), "x = 1 is on node 1, and still undecided");
 }
 
 #[test]
@@ -363,7 +369,65 @@ fn a_question_without_a_write_or_an_election_ends_at_its_most_important_result()
     act(&mut session, Command::Append { replica: ReplicaId(0), key: 0, value: 1, count: 1 });
     session.seek(session.position() + 200);
     act(&mut session, Command::Restart { replica: ReplicaId(3), is_wiped: false });
-    let AnswerPreview { headline, results } = shown_answer(&answered(&session));
+    let AnswerPreview { headline, results, .. } = shown_answer(&answered(&session));
     assert_eq!(headline, "Node 4 has caught up with the leader.");
     assert_eq!(results, ["Node 4 caught up"]);
+}
+
+/// Four nodes. Node 1 has led and has written x = 1, and nodes 1 and 2 are cut off from the others.
+fn split_in_half() -> Session {
+    let mut session = Session::from_run(Run::newcomer().resized(4)).unwrap();
+    assert!(session.elect(ReplicaId(0)));
+    session.seek(session.position() + 30);
+    let mut groups = Groups::default();
+    [0, 1].into_iter().for_each(|node| groups.put(ReplicaId(node), 1));
+    act(&mut session, Command::Partition { groups });
+    act(&mut session, Command::Append { replica: ReplicaId(0), key: 0, value: 1, count: 1 });
+    session
+}
+
+#[test]
+fn an_answer_runs_past_failed_elections_and_lists_the_moves_of_its_author() {
+    let mut session = split_in_half();
+    let (question, end_us) = (session.position(), session.playhead_us() + 9_000_000);
+    while session.next_due_us() <= end_us && session.step() {}
+    act(&mut session, Command::Heal);
+    session.seek(question);
+    let AnswerPreview { headline, results, .. } = shown_answer(&answered(&session));
+    assert!(headline.contains(" won term "), "{headline}");
+    assert_eq!(results[..2], ["Several elections failed", "The network was healed"], "{results:?}");
+    assert!(results.last().unwrap().starts_with("x = 1 is on nodes 1"), "{results:?}");
+}
+
+#[test]
+fn an_answer_without_a_possible_leader_names_the_obstacle_and_the_pending_write() {
+    let AnswerPreview { headline, explanation, results } = shown_answer(&answered(&split_in_half()));
+    assert_eq!(headline, "No new leader can be elected.");
+    assert_eq!(explanation, "No side of the partition can form a majority.");
+    assert_eq!(results.last().unwrap(), "x = 1 is on nodes 1 and 2, and still undecided");
+}
+
+#[test]
+fn a_failed_election_is_the_answer_if_the_leader_stays() {
+    let mut session = with_node_cut_off(ReplicaId(3));
+    let event = session.sim().campaign(ReplicaId(3)).unwrap();
+    act(&mut session, Command::RunNow { event });
+    assert_eq!(headline(&answered(&session)), "Node 4 did not win term 2.");
+}
+
+#[test]
+fn the_sentence_under_a_headline_about_a_write_tells_of_no_election() {
+    let mut tab = BrowserTab::open(&format!("#{}", split_in_half().run().to_link()));
+    tab.send(Effect::Playback(PlaybackMsg::PlayPause));
+    let mut checked_count = 0;
+    while tab.page().session().unwrap().sim().status(ReplicaId(2)).unwrap().epoch < 4 {
+        tab.send(PageMsg::Tick(100.0));
+        let session = tab.page().session().unwrap();
+        if headline(&tab).starts_with("x = 1") && session.sim().status(ReplicaId(2)).unwrap().epoch > 1 {
+            let sentence = explanation(&tab);
+            assert!(!["vote", "election", "term"].iter().any(|word| sentence.contains(word)), "{sentence}");
+            checked_count += 1;
+        }
+    }
+    assert!(checked_count > 0);
 }

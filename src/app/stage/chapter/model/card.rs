@@ -116,7 +116,9 @@ fn link_question_card(run: RunContext<'_>, session: &Session, question: &Chapter
         is_correct: false,
         effect: Effect::Lesson(LessonMsg::Answer(Some(index))),
     };
-    let skip_button = if question.choices.is_empty() {
+    let skip_button = if run.answers_with_next_leader() {
+        button(ButtonStyle::Primary, label!("question-show-answer"), LessonMsg::Answer(None))
+    } else if question.choices.is_empty() {
         button(ButtonStyle::Primary, label!("lessons-see-what-happens"), LessonMsg::Answer(None))
     } else {
         button(ButtonStyle::Secondary, label!("lessons-just-show-me"), LessonMsg::Answer(None))

@@ -5,7 +5,8 @@ pub mod caption;
 pub mod differences;
 pub mod hint;
 
-use crate::app::stage::narration::view::answer::{Answer, answer_lines};
+use crate::app::stage::narration::view::answer::Answer;
+use crate::app::stage::narration::view::answer_lines::answer_lines;
 use crate::app::stage::playback::model::repeats::RepeatedOutcome;
 use crate::app::stage::run::model::context::RunContext;
 use crate::app::stage::run::model::protocol_view::Pane;
@@ -16,6 +17,7 @@ use crate::report::narration::headline::headline;
 use crate::report::narration::last_event::{describe_last_event, describe_last_task};
 use crate::report::narration::statement::Statement;
 use crate::report::narration::summary::{Narration, narration_under};
+use crate::report::narration::support::supports;
 use crate::report::stops::{idle_duration, last_stop};
 use crate::report::wording::{describe, language, phrases};
 use crate::session::Session;
@@ -29,7 +31,7 @@ fn answered_position(run: RunContext<'_>) -> Option<u64> {
 }
 
 fn question_answer(run: RunContext<'_>) -> Option<Answer> {
-    Answer::at(run.session?, answered_position(run)?)
+    Some(Answer::at(run.session?, answered_position(run)?))
 }
 
 /// The results between a question and its ending, while the run is paused there.
@@ -124,22 +126,20 @@ fn simple_line(run: RunContext<'_>, session: &Session, statement: &Statement, na
     if session.begun() == 0 && session.leader().is_none() {
         return narration.brief.clone();
     }
-    if run.is_at_question_ending() && !reason.is_empty() {
-        return reason;
-    }
     if let Some(duration) = idle_time(run) {
         return tr!("brief-idle", duration = duration);
     }
     if run.is_after_move() {
         return misdirected_request(session).filter(|_| !run.is_after_round()).unwrap_or(reason);
     }
-    if let Some(sentence) = repeated_outcome(run).or_else(|| missed_delivery(session)) {
+    let supports_headline = supports(session, statement);
+    if let Some(sentence) = repeated_outcome(run).filter(|_| supports_headline).or_else(|| missed_delivery(session)) {
         return sentence;
     }
     if run.callout.is_some() {
         return Sentence::default();
     }
-    if !is_single_event(run) && !has_other_event(session, statement) {
+    if !is_single_event(run) && !(supports_headline && has_other_event(session, statement)) {
         return reason;
     }
     narration.line().first_sentence()
@@ -165,7 +165,7 @@ pub fn narrate(run: RunContext<'_>) -> Option<Narration> {
         narration.full = Sentence::default();
     }
     if let Some(Answer { headline, explanation, lesson }) = question_answer(run) {
-        narration = Narration { headline, lesson, brief: explanation.first_sentence(), ..narration };
+        narration = Narration { headline, lesson, brief: explanation, ..narration };
     }
     Some(narration)
 }

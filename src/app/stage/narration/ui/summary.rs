@@ -48,8 +48,8 @@ pub struct NarrationPanelProps {
     pub is_at_start: bool,
     /// The kind of the button *Watch from the start*, if it is offered.
     pub watch_button: Option<ButtonKind>,
-    /// Whether an event has happened, so that *Why?* has something to explain.
-    pub has_past_events: bool,
+    /// Whether *Why?* has something to explain: a past event, or what the nodes' initial logs allow.
+    pub offers_why: bool,
     /// The label of the button that returns to the run's question or note, if it is offered.
     pub return_label: Option<String>,
     /// Whether a result follows the note on screen.
@@ -136,23 +136,17 @@ pub fn NarrationPanel(props: &NarrationPanelProps) -> Html {
                 class="says"
                 data-announce={announces_line.to_string()}
             >
-                if props.has_line {
-                    { render(narration.line()) }
-                }
+                if props.has_line { { render(narration.line()) } }
             </p>
             { recap_list(&props.results, label!("answer-results")) }
-            if let Some(table) = &props.differences.table {
-                { result_table_view(table) }
-            }
+            if let Some(table) = &props.differences.table { { result_table_view(table) } }
             if let Some(sentence) = &props.differences.sentence {
                 <p class="says difference" data-announce="true">{ sentence.clone() }</p>
             }
             if let Some(glossary_definition) = &props.glossary_definition {
                 <p class="note" data-announce="true">{ glossary_definition.clone() }</p>
             }
-            <p
-                class="do"
-            >
+            <p class="do">
                 if let Some(kind) = props.watch_button {
                     <Button {kind} class="watch" onclick={on_effect.reform(|_| Effect::WatchFromStart)}>
                         { label!("page-watch") }
@@ -165,7 +159,7 @@ pub fn NarrationPanel(props: &NarrationPanelProps) -> Html {
                         { label!("page-run-the-election") }
                     </Button>
                 }
-                if props.has_past_events && !*is_playing {
+                if props.offers_why && !*is_playing {
                     <Button kind={ButtonKind::primary_if(props.is_at_answer)} onclick={on_why.reform(|_| ())}>
                         { label!("page-why") }
                     </Button>
@@ -215,9 +209,7 @@ pub fn NarrationPanel(props: &NarrationPanelProps) -> Html {
                 }
             </p>
             <p class="note advice" data-announce="true">{ advice }</p>
-            if let Some(usage) = usage {
-                <p class="note invitation">{ usage }</p>
-            }
+            if let Some(usage) = usage { <p class="note invitation">{ usage }</p> }
         </>
     }
 }
@@ -262,7 +254,7 @@ pub fn panel(
             {glossary_definition}
             is_at_start={has_buttons && run.is_at_start()}
             watch_button={(has_buttons && run.can_watch()).then(|| ButtonKind::primary_if(!is_protocol_view))}
-            has_past_events={has_buttons && session.position() > 0}
+            offers_why={has_buttons && (session.position() > 0 || !session.base().starts.is_empty())}
             {undo_label}
             {has_paused_lesson}
             return_label={(has_buttons && run.can_return_to_question()).then(|| label!(return_label_id))}

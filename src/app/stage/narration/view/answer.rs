@@ -1,25 +1,18 @@
 //! The text that answers the question in a shared link, once the run has played to its
-//! [ending](crate::app::stage::run::model::ending::Ending). It says how the run has ended, and lists the results since
-//! the question.
+//! [ending](crate::app::stage::run::model::ending::Ending). It says how the run has ended.
 
-use crate::app::stage::steps::view::result_names::{Span, result_names};
 use crate::explain::{Change, holders};
-use crate::label;
-use crate::milestone::{LogEntry, Milestone, summarise, undecided_writes};
+use crate::milestone::{LogEntry, Milestone};
 use crate::report::changes::change_at;
-use crate::report::entry_names::list_writes;
 use crate::report::narration::brief::brief;
+use crate::report::narration::headline::headline;
+use crate::report::narration::statement::Statement;
 use crate::report::narration::write_names::linked_entry;
-use crate::report::narration::{leadership, writes};
+use crate::report::narration::{leadership, stall, writes};
 use crate::report::wording::{self, language};
 use crate::session::Session;
 use crate::text::Sentence;
 use crate::tr;
-
-/// Of a longer answer, only the end is examined.
-const EVENTS_MAX: u64 = 5_000;
-/// The most results that are listed. Of more, the list has the first and the last ones.
-const RESULTS_MAX: usize = 7;
 
 pub struct Answer {
     pub headline: Sentence,
@@ -28,10 +21,22 @@ pub struct Answer {
     pub lesson: Option<&'static str>,
 }
 
+impl From<Statement> for Answer {
+    fn from(statement: Statement) -> Self {
+        Self { headline: statement.text, explanation: statement.reason, lesson: statement.lesson_id }
+    }
+}
+
 impl Answer {
-    /// The answer at the current moment: the write or the election that the last event has decided. `None` if the
-    /// usual headline says it best, as it does after a safety violation.
-    pub fn at(session: &Session, question_position: u64) -> Option<Self> {
+    /// The answer at the current moment. Its explanation is one sentence.
+    pub fn at(session: &Session, question_position: u64) -> Self {
+        let answer = Self::of_last_event(session, question_position).unwrap_or_else(|| headline(session).into());
+        Self { explanation: answer.explanation.first_sentence(), ..answer }
+    }
+
+    /// The write or the election that the last event has decided. `None` if the usual headline says it best, as it does
+    /// after a safety violation.
+    fn of_last_event(session: &Session, question_position: u64) -> Option<Self> {
         let last_milestones = session.milestones_at(session.begun());
         let is_duplicate = |milestone: &Milestone| {
             matches!(milestone, Milestone::AppliedTwice { .. } | Milestone::DuplicateSkipped { .. })
@@ -54,6 +59,9 @@ impl Answer {
                 tr!("answer-won", node = language().who(node), term = phrases.term(term)).capital(),
                 describe_deciding_event(session),
             ),
+            Milestone::Defeated { .. } if let Some(statement) = stall::without_leader(session) => {
+                return Some(statement.into());
+            }
             Milestone::Defeated { nodes, campaign, cause, .. } => {
                 let defeat = leadership::defeat(session, nodes, campaign, cause);
                 (defeat.text, if defeat.reason.is_empty() { describe_deciding_event(session) } else { defeat.reason })
@@ -67,8 +75,7 @@ impl Answer {
         let sim = session.sim();
         // Prefer a holder that is running.
         let holder = holders(sim, write.offset, write.entry).iter().min_by_key(|&id| sim.replica(id).is_none());
-        let statement = writes::lost_write(session, write, holder);
-        Self { headline: statement.text, explanation: statement.reason, lesson: statement.lesson_id }
+        writes::lost_write(session, write, holder).into()
     }
 
     /// Of the writes that were committed together, the question is about one that it could see.
@@ -105,29 +112,4 @@ fn describe_deciding_event(session: &Session) -> Sentence {
     short_sentence
         .filter(|short_sentence| !short_sentence.is_empty())
         .unwrap_or_else(|| wording::describe(session, session.last_step(), false))
-}
-
-/// The results between a question and the current moment, and then the writes that are still undecided.
-pub fn answer_lines(session: &Session, question_position: u64) -> Vec<String> {
-    let first = question_position.max(session.begun().saturating_sub(EVENTS_MAX)) + 1;
-    let milestones = session.milestones(first..=session.begun()).into_iter().map(|reached| reached.milestone);
-    // The lines are not about single logs, unless a write is deleted from one.
-    let is_listed = |milestone: &Milestone| match milestone {
-        Milestone::LogChanged { deleted, .. } => !deleted.is_empty(),
-        Milestone::CommitLearned { .. } | Milestone::TooFewVotes { .. } => false,
-        _ => true,
-    };
-    let results = summarise(milestones.filter(is_listed).collect());
-    let names = result_names(session, &results, Span::Round);
-    let mut lines: Vec<String> = names.iter().map(|name| wording::plain(session, name)).collect();
-    if lines.len() > RESULTS_MAX {
-        let omitted = RESULTS_MAX / 2..lines.len() - RESULTS_MAX / 2;
-        let line = label!("answer-more-results", count = omitted.len());
-        lines.splice(omitted, [line]);
-    }
-    let undecided = undecided_writes(session.sim());
-    lines.extend(
-        list_writes(&undecided).map(|writes| label!("answer-undecided", writes = writes, count = undecided.len())),
-    );
-    lines
 }

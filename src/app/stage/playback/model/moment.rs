@@ -1,7 +1,7 @@
 //! The moment to which playback returns, such as the one in a link.
 
 use crate::scenario::Run;
-use crate::session::Session;
+use crate::session::{NoteAnchor, Session};
 
 /// A moment of a run. Unlike a position, it may lie between two events, or after some of the executor tasks of one.
 #[derive(Clone, Copy, Debug)]
@@ -30,6 +30,13 @@ impl ExactMoment {
     pub fn opening(self, mut run: Run) -> Run {
         (run.position, run.tasks, run.playhead_us, run.digest) = (self.position, self.tasks, self.playhead_us, None);
         run
+    }
+
+    /// This moment of the current branch, as the place of a note.
+    pub fn anchor(self, session: &Session) -> NoteAnchor {
+        let mut copy = session.clone();
+        self.visit(&mut copy);
+        NoteAnchor::at(&copy)
     }
 
     pub fn visit(self, session: &mut Session) {

@@ -14,8 +14,8 @@ use crate::lesson::story::Bidder;
 use crate::lesson::walkthrough::{Step, Walkthrough};
 use crate::raft::ReplicaId;
 use crate::scenario::Run;
-use crate::session::AuthorNote;
 use crate::session::Session;
+use crate::session::{AuthorNote, ChosenAnswer};
 use crate::sim::{Command, EventName, Plan};
 use crate::text::{Failure, Notice};
 
@@ -97,6 +97,10 @@ pub enum Effect {
     Rename(String),
     /// Sets the note or the question for those who receive the run.
     SetNote(AuthorNote),
+    /// Moves that note to the moment that *Share* is set to.
+    MoveNote,
+    GoToNote,
+    ChooseAnswer(ChosenAnswer),
     /// Navigates or answers in a lesson.
     Lesson(LessonMsg),
     Challenge(ChallengeMsg),
@@ -109,6 +113,8 @@ pub enum Effect {
     ShowDisk(Option<ReplicaId>),
     /// Shows the protocol view with this pane, or else the simple view.
     ShowPane(Option<Pane>),
+    /// Shows a pane that the user has not asked for.
+    SuggestPane(Pane),
     /// Changes an option of the protocol view.
     Protocol(ProtocolMsg),
     /// Maximises the panel of the protocol view, or restores it.

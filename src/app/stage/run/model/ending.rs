@@ -5,11 +5,13 @@
 //! found by simulating ahead.
 
 use crate::explain::durability::has_guarantees;
+use crate::explain::is_leader_undisturbed;
 use crate::milestone::{LogEntry, Milestone, doomed_writes, is_committed, undecided_writes};
 use crate::raft::Payload;
 use crate::scenario::Chapter;
-use crate::session::Session;
+use crate::session::{ChosenAnswer, Session};
 use crate::sim::{ClientOperation, ClientRequest, Command, Sim};
+use std::mem::replace;
 
 /// A search ends after this many of the cluster's longest timeouts, or after this many events.
 const TIMEOUTS_MAX: u64 = 10;
@@ -23,7 +25,9 @@ const QUIET_EVENTS_MAX: u64 = 200;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Ending {
     pub position: u64,
-    /// Whether the link names the position.
+    /// Whether the answer is who can become leader. The position is then that of the question.
+    pub is_next_leader: bool,
+    /// Whether the link names it.
     pub is_from_link: bool,
     /// The run for which the ending was computed.
     pub run: RunIdentity,
@@ -41,21 +45,25 @@ pub struct RunIdentity {
 }
 
 impl Ending {
+    pub const fn answer(self) -> ChosenAnswer {
+        if self.is_next_leader { ChosenAnswer::NextLeader } else { ChosenAnswer::Until(self.position) }
+    }
+
     /// The value of the URL parameter `until`; `None` for a default ending.
     pub fn until_parameter(self) -> Option<String> {
-        self.is_from_link.then(|| self.position.to_string())
+        self.is_from_link.then(|| self.answer().to_string())
     }
 }
 
 /// A copy of a run that goes on from a position, within the limits of a search.
-pub struct Lookahead {
-    pub session: Session,
+struct Lookahead {
+    session: Session,
     last_position: u64,
     deadline_us: u64,
 }
 
 impl Lookahead {
-    pub fn new(session: &Session, start: u64) -> Self {
+    fn new(session: &Session, start: u64) -> Self {
         let mut session = session.clone();
         session.seek(start);
         let deadline_us = Self::deadline_after(&session, session.playhead_us());
@@ -67,7 +75,7 @@ impl Lookahead {
     }
 
     /// Takes a step, and returns its milestones. `None` at the end of the search.
-    pub fn step(&mut self) -> Option<Vec<Milestone>> {
+    fn step(&mut self) -> Option<Vec<Milestone>> {
         let session = &mut self.session;
         (session.position() < self.last_position && session.next_due_us() <= self.deadline_us && session.step())
             .then(|| session.milestones_at(session.position()))
@@ -173,17 +181,47 @@ impl Outcome {
     }
 }
 
-/// The position at which the next election is decided, or else that of the most important result from `lowest` up.
+/// The positions after `start` at which a result occurs that could answer a question.
+pub fn main_results(session: &Session, start: u64) -> impl Iterator<Item = u64> {
+    let mut lookahead = Lookahead::new(session, start);
+    // Of a series of failed elections, only the first counts.
+    let mut has_failed_election = false;
+    std::iter::from_fn(move || {
+        loop {
+            let mut is_result = false;
+            for milestone in lookahead.step()? {
+                is_result |= match milestone {
+                    Milestone::Violated(_) => true,
+                    Milestone::Defeated { settles_election: true, .. } => !replace(&mut has_failed_election, true),
+                    Milestone::CaughtUp { .. } | Milestone::SnapshotTaken { .. } => false,
+                    _ => Outcome::of(&milestone) >= Some(Outcome::Leadership),
+                };
+            }
+            if is_result {
+                return Some(lookahead.session.position());
+            }
+        }
+    })
+}
+
+/// The position at which the next leader is elected. If none is, that of the first failed election, or else of the most
+/// important result from `lowest` up.
 fn ending_of_results(session: &Session, start: u64, lowest: Outcome) -> Option<u64> {
     let mut lookahead = Lookahead::new(session, start);
-    let mut best = None;
+    let (mut best, mut first_failure) = (None, None);
     while let Some(milestones) = lookahead.step() {
         let position = lookahead.session.position();
         for milestone in &milestones {
-            if let Milestone::Violated(_) | Milestone::Won { .. } | Milestone::Defeated { settles_election: true, .. } =
-                milestone
-            {
-                return Some(position);
+            match milestone {
+                Milestone::Violated(_) | Milestone::Won { .. } => return Some(position),
+                Milestone::Defeated { settles_election: true, .. } if first_failure.is_none() => {
+                    // A cluster that keeps its leader needs no other, so the failure is the result.
+                    if is_leader_undisturbed(lookahead.session.sim()) {
+                        return Some(position);
+                    }
+                    first_failure = Some(position);
+                }
+                _ => {}
             }
             if let Some(rank) = Outcome::of(milestone).filter(|&rank| rank >= lowest)
                 && best.is_none_or(|(best_rank, _)| rank > best_rank)
@@ -192,7 +230,7 @@ fn ending_of_results(session: &Session, start: u64, lowest: Outcome) -> Option<u
             }
         }
     }
-    best.map(|(_, position)| position)
+    first_failure.or(best.map(|(_, position)| position))
 }
 
 fn quiet_ending(session: &Session, start: u64) -> u64 {

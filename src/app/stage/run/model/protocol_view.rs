@@ -45,6 +45,8 @@ pub enum ProtocolMsg {
 #[derive(Clone, Debug)]
 pub struct ProtocolView {
     pub pane: Pane,
+    /// The pane that has opened by itself, until the user selects one.
+    pub(crate) suggested_pane: Option<Pane>,
     pub spacing: Spacing,
     /// An index into `EVENT_WIDTHS_REM`.
     zoom_level: usize,
@@ -69,6 +71,7 @@ impl Default for ProtocolView {
     fn default() -> Self {
         Self {
             pane: Pane::default(),
+            suggested_pane: None,
             spacing: Spacing::default(),
             zoom_level: 1,
             first_entry: None,
@@ -86,7 +89,7 @@ impl Default for ProtocolView {
 impl ProtocolView {
     pub fn update(&mut self, msg: ProtocolMsg) {
         match msg {
-            ProtocolMsg::Show(pane) => (self.pane, self.found_rule) = (pane, None),
+            ProtocolMsg::Show(pane) => (self.pane, self.suggested_pane, self.found_rule) = (pane, None, None),
             ProtocolMsg::Spacing(spacing) => self.spacing = spacing,
             ProtocolMsg::Zoom(true) => self.zoom_level = (self.zoom_level + 1).min(EVENT_WIDTHS_REM.len() - 1),
             ProtocolMsg::Zoom(false) => self.zoom_level = self.zoom_level.saturating_sub(1),

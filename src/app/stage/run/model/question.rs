@@ -110,6 +110,11 @@ impl<'a> RunContext<'a> {
             && session.position() <= moment.position
     }
 
+    /// Whether the answer to the question is who can become leader, so that the run stays where it is.
+    pub(crate) fn answers_with_next_leader(&self) -> bool {
+        self.view_state.question_ending.is_some_and(|ending| ending.is_next_leader)
+    }
+
     /// The position of the ending, if the run has reached the question but not yet the ending.
     pub(crate) fn question_ending_ahead(&self) -> Option<u64> {
         let (session, ending) = self.session.zip(self.view_state.question_ending)?;

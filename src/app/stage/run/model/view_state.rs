@@ -26,6 +26,8 @@ pub enum Overlay {
     Walkthrough,
     Agenda,
     Why,
+    /// The question *Who can become leader?* of *Why?*.
+    NextLeader,
     Screen(Screen),
 }
 

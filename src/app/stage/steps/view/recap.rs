@@ -1,16 +1,21 @@
-//! Tells the recipient of a question what has happened so far: the sender's actions, and who won the elections. It
-//! never looks beyond the present, and does not say what became of a write.
+//! Tells the recipient of a question what has happened so far: the sender's moves, who won the elections, and which
+//! nodes have a pending write. It never looks beyond the present, and does not say what will become of a write.
 
 use super::move_names::series_name;
 use super::result_names::win_name;
+use crate::explain::holders;
+use crate::milestone::{LogEntry, uncommitted_writes};
 use crate::moves::{Series, is_forced_timeout, series_of};
 use crate::raft::{ReplicaId, RoleKind};
+use crate::report::entry_names::list_writes;
 use crate::report::wording;
 use crate::session::Session;
 use crate::sim::{Command, MarkKind};
+use crate::{label, tr};
 use std::collections::BTreeMap;
 
 const LINES_MAX: usize = 5;
+const PENDING_LINES_MAX: usize = 3;
 
 /// Whether a node has won an election between a step and the present.
 fn has_won_since(session: &Session, node: ReplicaId, step: u64) -> bool {
@@ -21,7 +26,7 @@ fn has_won_since(session: &Session, node: ReplicaId, step: u64) -> bool {
     })
 }
 
-fn has_line(session: &Session, series: Series<'_>) -> bool {
+pub fn is_listed_move(session: &Session, series: Series<'_>) -> bool {
     let action = series.main_command();
     if is_forced_timeout(action) {
         // The win has its own line, and a second one could push out the fault that led to the election.
@@ -36,8 +41,24 @@ fn action_lines(session: &Session) -> impl Iterator<Item = (u64, String)> {
     let past: Vec<_> = series_of(&session.commands()[..past_count]).collect();
     past.into_iter()
         .rev()
-        .filter(|&series| has_line(session, series))
+        .filter(|&series| is_listed_move(session, series))
         .map(|series| (series.end(), series_name(session, series)))
+}
+
+/// Says which nodes have these writes. Writes that are on the same nodes share a line.
+pub fn pending_write_lines(session: &Session, writes: &[LogEntry], message_id: &str) -> Vec<String> {
+    let sim = session.sim();
+    let holders_of = |write: &LogEntry| holders(sim, write.offset, write.entry);
+    let line = |writes: &[LogEntry]| {
+        let nodes = wording::phrases(session).nodes(holders_of(&writes[0]));
+        let sentence = tr!(message_id, writes = list_writes(writes)?, count = writes.len(), nodes = nodes);
+        Some(wording::plain(session, &sentence))
+    };
+    writes
+        .chunk_by(|write, next| holders_of(write) == holders_of(next))
+        .filter_map(line)
+        .take(PENDING_LINES_MAX)
+        .collect()
 }
 
 /// The latest few lines, oldest first.
@@ -48,6 +69,10 @@ pub fn recap(session: &Session) -> Vec<String> {
         Some((mark.step, wording::plain(session, &win_name(session, mark.replica, epoch))))
     });
     let lines: BTreeMap<_, _> = action_lines(session).take(LINES_MAX).chain(wins.take(LINES_MAX)).collect();
-    let older_count = lines.len().saturating_sub(LINES_MAX);
-    lines.into_values().skip(older_count).collect()
+    // The pending writes take one line, and the list grows no longer for it.
+    let pending_lines = pending_write_lines(session, &uncommitted_writes(session.sim()), "recap-pending");
+    let pending_line =
+        pending_lines.into_iter().reduce(|first, next| label!("recap-pending-list", first = first, next = next));
+    let older_count = (lines.len() + usize::from(pending_line.is_some())).saturating_sub(LINES_MAX);
+    lines.into_values().skip(older_count).chain(pending_line).collect()
 }

@@ -15,7 +15,7 @@ const STALE_READ: &str =
 const NOTE: &str = "A cut-off leader cannot know that it has been replaced.";
 
 impl Sandbox {
-    fn type_note(&mut self, text: &str) {
+    pub(super) fn type_note(&mut self, text: &str) {
         self.visit.send(Effect::Show(Overlay::Share));
         self.visit.send(Effect::SetNote(AuthorNote { text: text.to_owned(), hiding_choice: None }));
     }

@@ -25,6 +25,11 @@ const TIE_BEHIND_PARTITION: &str =
 const LEADER: ReplicaId = ReplicaId(0);
 
 impl Sandbox {
+    /// The sentence about the last notable event, whether or not it stands below the headline.
+    fn event_sentence(&self) -> String {
+        crate::report::narration::summary::narration(self.session(), false).line().first_sentence().plain(&[])
+    }
+
     pub(super) fn opened(link: &str) -> Self {
         let mut sandbox = Self { visit: Visit::new(link) };
         sandbox.watch();
@@ -123,10 +128,12 @@ fn step_stops_once_at_the_heartbeat_that_a_new_fault_stops() {
         let mut sandbox = Sandbox::elected(family);
         sandbox.perform(fault);
         sandbox.click("Step");
-        assert_eq!(sandbox.line(), line);
+        let name = sandbox.last_step_name();
+        assert_eq!(sandbox.event_sentence(), line);
+        assert_ne!(sandbox.line(), line, "it is no reason for the headline");
         let position = sandbox.session().position();
         sandbox.click("Step");
-        assert_ne!(sandbox.line(), line);
+        assert_ne!(sandbox.last_step_name(), name);
         sandbox.click("Back");
         assert_eq!(sandbox.session().position(), position, "{line}");
     }
@@ -262,7 +269,7 @@ fn the_fate_of_a_write_is_told_whichever_mechanism_decides_it() {
 
 #[test]
 fn a_sentence_says_what_happened_and_not_what_usually_does() {
-    assert_eq!(Sandbox::opened(EXPIRED_PRE_VOTE).line(), "Node 2 did not win the pre-vote.");
+    assert_eq!(Sandbox::opened(EXPIRED_PRE_VOTE).event_sentence(), "Node 2 did not win the pre-vote.");
     assert_eq!(Sandbox::opened(SNAPSHOT_CHUNK).last_step_name(), "Node 1 sent node 3 a chunk of its snapshot");
     let result = Sandbox::opened(ONE_WAY_LINKS).stated_result();
     assert_eq!(result, "Node 3 cannot win term 2. Too few votes can get back to it.");

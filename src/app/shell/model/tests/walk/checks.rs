@@ -2,6 +2,7 @@
 //! makes them on a copy of the page.
 
 use super::super::Visit;
+use super::super::questions::SEE_WHAT_HAPPENS;
 use super::super::tab::BrowserTab;
 use super::observation::{Observation, Picture, Shown, Work};
 use super::offers::{Group, PRIVATE_WORD, is_on_stage, note_of};
@@ -12,13 +13,17 @@ use crate::app::shell::model::app::AppMsg;
 use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::model::shortcuts::Key;
 use crate::app::shell::model::slide::Slide;
+use crate::app::stage::narration::model::{answered_results, narrate};
+use crate::app::stage::playback::model::player::{Pace, PlaybackMsg};
 use crate::app::stage::run::model::branch_message::BranchMsg;
 use crate::app::stage::run::model::comparison::branch_name;
 use crate::app::stage::run::model::effect::Effect;
+use crate::app::stage::run::model::view_state::Overlay;
 use crate::app::stage::saved_runs::model::current::RunsMsg;
 use crate::document::input;
+use crate::report::outcomes::next_leader::NextLeaderText;
 use crate::scenario::Run;
-use crate::session::Session;
+use crate::session::{ChosenAnswer, NoteAnchor, Session};
 use std::fmt::Debug;
 
 pub struct Step<'a> {
@@ -54,6 +59,8 @@ pub const CHECKS: &[Check] = named![
     returning_stores_no_copy,
     a_button_has_an_effect_or_gives_a_reason,
     a_run_shares_only_its_own_note,
+    a_note_appears_only_at_its_moment,
+    a_reader_gets_the_answer_that_share_showed,
     nothing_of_a_log_leaves_the_tab,
 ];
 
@@ -287,15 +294,68 @@ fn run_in(url: &str) -> Option<Run> {
 fn a_run_shares_only_its_own_note(step: &Step<'_>) -> Verdict {
     let Some(session) = step.session().filter(|_| step.after.shown.is_some()) else { return Ok(()) };
     let own_note = note_of(session.base());
-    let file = session.with_author_note(session.run());
+    let file = session.branch_with_note();
     for run in [run_in(&step.tab().shared()), run_in(step.tab().address()), Some(file)].into_iter().flatten() {
         let is_foreign = |text: &str| text.starts_with("Note for") && text != note_of(&run);
         require(!run.chapters.iter().any(|chapter| is_foreign(&chapter.text)), || format!("{:?}", run.chapters))?;
     }
-    let shared_run = run_in(&step.tab().shared()).filter(|_| session.author_note().is_some());
+    let shared_run = run_in(&step.tab().shared()).filter(|run| run.position > 0 && session.at_note().is_some());
     require(shared_run.is_none_or(|run| run.chapters.len() == 1), || "the note is missing".into())?;
     let picture_text = format!("{:?}", Slide::of(step.visitor.page()).map(|slide| slide.text));
     require(!picture_text.replace(&own_note, "").contains("Note for"), || picture_text)
+}
+
+fn a_note_appears_only_at_its_moment(step: &Step<'_>) -> Verdict {
+    let Some(session) = step.session().filter(|_| step.after.shown.is_some()) else { return Ok(()) };
+    let Some(anchor) = session.note_anchor() else { return Ok(()) };
+    let without_answer = |anchor: NoteAnchor| anchor.with_answer(ChosenAnswer::NextLeader);
+    let earlier_anchor = step.before.work.as_ref().and_then(|work| work.note_anchor).filter(|_| step.keeps_run());
+    if matches!(step.effect(), Some(Effect::MoveNote)) || step.keeps_run() && earlier_anchor.is_none() {
+        let page = step.visitor.page();
+        let places = [Some(session.position()), Some(0), page.context().linked_moment().map(|moment| moment.position)];
+        require(anchor.branch == session.branch() && places.contains(&Some(anchor.position)), || {
+            format!("{anchor:?}")
+        })?;
+    } else if let Some(earlier_anchor) = earlier_anchor {
+        require_equal(&without_answer(earlier_anchor), &without_answer(anchor))?;
+    }
+    // The address can lag behind, and is checked whenever it shows the present.
+    let address =
+        run_in(step.tab().address()).filter(|run| run.position == session.position() && !step.tab().is_hurried);
+    let file = Run::from_json(&RunFile::Scenario.texts(session)[0]).ok();
+    for run in [run_in(&step.tab().shared()), address, file].into_iter().flatten() {
+        if let [chapter] = run.chapters.as_slice() {
+            require_equal(&[anchor.position; 2], &[run.position, chapter.position])?;
+            let opened = Session::from_run(run).map_err(|error| error.to_string())?;
+            let at_note = session.at_note().ok_or("the moment of the note is gone")?;
+            require_equal(&at_note.digests().run, &opened.digests().run)?;
+        }
+    }
+    let page = step.visitor.page();
+    let is_in_picture = format!("{:?}", Slide::of(page).map(|slide| slide.text)).contains("Note for");
+    require(!is_in_picture || (session.branch(), session.position()) == (anchor.branch, anchor.position), || {
+        "the image has it".into()
+    })
+}
+
+fn a_reader_gets_the_answer_that_share_showed(step: &Step<'_>) -> Verdict {
+    let page = step.visitor.page();
+    let is_sharing = page.view_state.overlay() == Overlay::Share && step.after.shown.is_some();
+    let Some(sharing) = is_sharing.then(|| page.sharing()).flatten() else { return Ok(()) };
+    let Some(answers) = sharing.answers else { return Ok(()) };
+    let mut reader = BrowserTab::open(&sharing.route.to_url(""));
+    reader.send(Effect::Playback(PlaybackMsg::Pace(Pace::Fast)));
+    reader.play(SEE_WHAT_HAPPENS);
+    let (page, session) = (reader.page(), reader.page().session().ok_or("the link does not open")?);
+    let shown = match page.panels.why.next_leaders() {
+        Some(leaders) => (NextLeaderText::of(session, leaders).headline, String::new()),
+        None => {
+            require_equal(&answers.preview.results, &answered_results(page.context()))?;
+            let narration = narrate(page.context()).ok_or("there is no narration")?;
+            (narration.headline.plain(session.names()), narration.brief.plain(session.names()))
+        }
+    };
+    require_equal(&(answers.preview.headline, answers.preview.explanation), &shown)
 }
 
 fn nothing_of_a_log_leaves_the_tab(step: &Step<'_>) -> Verdict {

@@ -5,7 +5,7 @@ use crate::app::shell::model::page::Page;
 use crate::app::stage::cluster::view::scene::scene;
 use crate::app::stage::saved_runs::model::store;
 use crate::scenario::Run;
-use crate::session::{AuthorNote, SavedBranch, Session};
+use crate::session::{AuthorNote, NoteAnchor, SavedBranch, Session};
 use crate::sim::{Command, Plan};
 use std::collections::BTreeMap;
 
@@ -24,6 +24,7 @@ pub struct Work {
     /// `reserve_nodes` is set to 0, because the page does not show it.
     pub settings: Run,
     pub note: Option<AuthorNote>,
+    pub note_anchor: Option<NoteAnchor>,
     pub branches: BTreeMap<u32, BranchWork>,
 }
 
@@ -39,7 +40,12 @@ impl Work {
         };
         let mut settings = branches[0].run.at_start(branches[0].run.seed);
         settings.extensions.reserve_nodes = 0;
-        Self { settings, note: branches[0].author_note.clone(), branches: branches.iter().map(branch_work).collect() }
+        Self {
+            settings,
+            note: branches[0].author_note.clone(),
+            note_anchor: branches[0].note_anchor,
+            branches: branches.iter().map(branch_work).collect(),
+        }
     }
 
     pub fn has_edits(&self) -> bool {
@@ -131,7 +137,8 @@ fn appearance(tab: &BrowserTab) -> String {
     let playback =
         (page.playback.is_active(), page.playback.round().is_some(), page.playback.pace(), page.schedule_at_us);
     let comparison = page.compared_run.as_ref().map(|compared_run| compared_run.target());
-    format!("{:?}", (tab.url(), page.current_place(), stage, messages, card, playback, comparison))
+    let note = (page.session().and_then(Session::note_anchor), &page.panels.fields);
+    format!("{:?}", (tab.url(), note, page.current_place(), stage, messages, card, playback, comparison))
 }
 
 impl Observation {

@@ -49,6 +49,7 @@ use crate::app::stage::run::model::toolbar::{NodeTool, ToolbarMsg};
 use crate::app::stage::run::model::view_state::{Overlay, ViewMsg, Viewpoint};
 use crate::app::stage::saved_runs::model::current::RunsMsg;
 use crate::app::stage::toolbar::model::election_presets;
+use crate::outcome::Outcome;
 use crate::raft::ReplicaId;
 use crate::scenario::{Chapter, Run};
 use crate::session::{AuthorNote, Condition, Jump, Session};
@@ -364,6 +365,11 @@ fn share(visitor: &Visitor) -> Vec<Press> {
         let note = |hiding_choice| Effect::SetNote(AuthorNote { text: note_of(session.base()), hiding_choice });
         effects.extend([note(None), note(Some(false))]);
     }
+    if let Some(note) = &sharing.distant_note {
+        effects.extend([Effect::MoveNote].into_iter().chain(note.is_reachable.then_some(Effect::GoToNote)));
+    }
+    let other_answers = sharing.answers.iter().flat_map(|answers| [answers.options.first(), answers.options.last()]);
+    effects.extend(other_answers.flatten().map(|option| Effect::ChooseAnswer(option.answer)));
     effects.extend(sharing.can_ask_live.then_some(Effect::AskLive));
     let other_target = (sharing.target_index + 1) % sharing.targets.len();
     let others =
@@ -377,12 +383,17 @@ fn live_code(visitor: &Visitor) -> Vec<Press> {
 
 fn why(visitor: &Visitor) -> Vec<Press> {
     let page = visitor.page();
+    if let Some(leaders) = page.panels.why.next_leaders().filter(|_| is_on_stage(page)) {
+        let wins = leaders.winners.iter().map(|winner| ShowMe::Outcome(Outcome::Winner(winner.node), winner.example));
+        return send_all(wins.map(PageMsg::PlayOutcome).chain([Effect::Show(Overlay::None).into()]));
+    }
     let Some(explanation) = page.explanation().filter(|_| is_on_stage(page)) else { return Vec::new() };
     if page.is_testing_causes() {
         return send_all([PageMsg::Why(WhyMsg::Continue)]);
     }
     let remedy_count = explanation.investigation.chain.blame.as_ref().map_or(0, |blame| blame.remedies().len());
     let questions = explanation.topics.iter().copied().map(WhyMsg::Ask);
+    let questions = questions.chain(explanation.inquiry.session().leader().is_none().then_some(WhyMsg::AskNextLeader));
     let messages = questions.chain((0..remedy_count).map(WhyMsg::Replay)).chain([WhyMsg::ShowAll(true)]);
     send_all(messages.map(PageMsg::Why).chain([Effect::Show(Overlay::None).into()]))
 }

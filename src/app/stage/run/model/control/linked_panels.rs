@@ -12,7 +12,8 @@ use crate::text::{Failure, Notice};
 use std::rc::Rc;
 
 /// In the order of [`PANEL_NAMES`]. The other panels hold drafts, or have parameters of their own.
-const LINKED_OVERLAYS: [Overlay; 4] = [Overlay::Network, Overlay::Disks, Overlay::Membership, Overlay::Branches];
+const LINKED_OVERLAYS: [Overlay; 5] =
+    [Overlay::Network, Overlay::Disks, Overlay::Membership, Overlay::Branches, Overlay::NextLeader];
 
 impl RunContext<'_> {
     fn panel_parameter(&self) -> Option<String> {
@@ -55,7 +56,8 @@ impl RunContext<'_> {
 
 impl RunControl<'_> {
     fn open_linked_panel(&mut self, value: &str) {
-        let (name, node_number) = value.split_once('-').unwrap_or((value, ""));
+        let (name, node_number) =
+            value.split_once('-').filter(|_| !PANEL_NAMES.contains(&value)).unwrap_or((value, ""));
         let Some(index) = PANEL_NAMES.iter().position(|&known_name| known_name == name) else { return };
         let node = self.runs.session().and_then(|session| session.sim().ids().find(|id| id.to_string() == node_number));
         self.view_state.show(LINKED_OVERLAYS[index]);

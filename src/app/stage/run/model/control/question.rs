@@ -10,7 +10,7 @@ use crate::app::stage::playback::model::player::PlaybackMsg;
 use crate::app::stage::run::model::ending::{Ending, RunIdentity, default_ending};
 use crate::app::stage::run::model::live_question::LiveQuestion;
 use crate::scenario::Run;
-use crate::session::AuthorNote;
+use crate::session::{AuthorNote, ChosenAnswer, NoteAnchor};
 
 impl RunControl<'_> {
     fn run_identity(&self) -> Option<RunIdentity> {
@@ -19,17 +19,45 @@ impl RunControl<'_> {
         Some(RunIdentity { generation, branch: session.branch(), action_count: session.commands().len() })
     }
 
-    pub(crate) fn set_note(&mut self, note: AuthorNote, environment: &mut dyn PageEnvironment) {
+    /// Sets the text of the note. A new note belongs to `moment`, and an existing one stays where it is.
+    pub(crate) fn set_note(&mut self, note: AuthorNote, moment: ExactMoment, environment: &mut dyn PageEnvironment) {
         if let Some(session) = self.runs.session_mut() {
-            session.set_author_note(note);
+            let anchor = session.note_anchor().unwrap_or_else(|| moment.anchor(session));
+            session.set_author_note(note, anchor);
         }
         self.save_edit(environment);
+    }
+
+    /// Moves the note, or changes its answer.
+    pub(crate) fn set_note_anchor(&mut self, anchor: NoteAnchor, environment: &mut dyn PageEnvironment) {
+        let Some(session) = self.runs.session_mut() else { return };
+        let Some(note) = session.author_note().cloned() else { return };
+        session.set_author_note(note, anchor);
+        (self.view_state.live_question, self.view_state.question_ending) = (None, None);
+        self.save_edit(environment);
+    }
+
+    pub(crate) fn go_to_note(&mut self) {
+        let Some(session) = self.runs.session_mut() else { return };
+        let Some(at_note) = session.at_note() else { return };
+        if at_note.branch() != session.branch() {
+            *self.compared_run = None;
+        }
+        *session = at_note;
+        self.playback.stop();
     }
 
     /// Shows the question in a link to the current run, as its recipients will see it.
     pub(crate) fn ask_live(&mut self, route: Route) {
         let Ok(Some(linked_run)) = Run::from_link(&route.fragment) else { return };
         let [chapter] = linked_run.chapters.as_slice() else { return };
+        if self
+            .runs
+            .session()
+            .is_some_and(|session| session.note_anchor().is_some_and(|anchor| anchor.branch != session.branch()))
+        {
+            self.go_to_note();
+        }
         let Some((session, run)) = self.runs.session().zip(self.run_identity()) else { return };
         self.view_state.question_ending = None;
         self.view_state.requested_ending = route.view.get(UNTIL);
@@ -48,6 +76,7 @@ impl RunControl<'_> {
     /// Returns to the moment and the screen from which the question was asked.
     pub(crate) fn close_live_question(&mut self) {
         if let Some((live, session)) = self.view_state.live_question.take().zip(self.runs.session_mut()) {
+            session.switch(live.run.branch);
             live.previous_moment.visit(session);
             self.view_state.question_ending = None;
         }
@@ -60,9 +89,13 @@ impl RunControl<'_> {
         if self.runs.is_replaying() || self.runs.progress().is_some() {
             return;
         }
-        let requested_position = self.view_state.requested_ending.take().and_then(|text| text.parse::<u64>().ok());
+        let requested_answer = self.view_state.requested_ending.take().and_then(|text| ChosenAnswer::parse(&text));
         let run_identity = self.run_identity().unwrap_or_default();
-        self.view_state.live_question.take_if(|live| live.run != run_identity);
+        // A live question about the next leader stays while *Show me* plays in other branches.
+        let is_next_leader = self.context().answers_with_next_leader();
+        self.view_state.live_question.take_if(|live| {
+            if is_next_leader { live.run.generation != run_identity.generation } else { live.run != run_identity }
+        });
         let is_question_open = self.context().question().is_some();
         let question = self.context().asked_question().cloned();
         let session = self.runs.session().filter(|_| self.lesson_player.course().is_none());
@@ -70,12 +103,31 @@ impl RunControl<'_> {
             return self.view_state.question_ending = None;
         };
         let question_position = question.position;
-        self.view_state.question_ending.take_if(|ending| ending.run != run_identity);
-        let linked_position = requested_position.filter(|&position| position > question_position);
-        if let Some(position) = linked_position {
+        // Who can become leader does not depend on what follows the question, such as the branch of a *Show me*.
+        self.view_state.question_ending.take_if(|ending| {
+            if ending.is_next_leader {
+                ending.run.generation != run_identity.generation
+            } else {
+                ending.run != run_identity
+            }
+        });
+        let new_ending = |position| Ending {
+            position,
+            is_next_leader: false,
+            is_from_link: false,
+            run: run_identity,
+            is_exploring: false,
+        };
+        let linked_ending = match requested_answer {
+            Some(ChosenAnswer::Until(position)) if position > question_position => Some(new_ending(position)),
+            Some(ChosenAnswer::NextLeader) if question.is_question() => {
+                Some(Ending { is_next_leader: true, ..new_ending(question_position) })
+            }
+            _ => None,
+        };
+        if let Some(ending) = linked_ending {
             let is_from_link = self.view_state.live_question.is_none();
-            self.view_state.question_ending =
-                Some(Ending { position, is_from_link, run: run_identity, is_exploring: false });
+            self.view_state.question_ending = Some(Ending { is_from_link, ..ending });
         } else if self.view_state.question_ending.is_none()
             && (is_question_open || self.runs.is_guest())
             && question_position <= session.length()
@@ -83,8 +135,8 @@ impl RunControl<'_> {
             // The link names no ending. One is needed while the question is open, or the run is still as it came from
             // the link (a guest).
             let position = default_ending(session, &question).unwrap_or(question_position);
-            self.view_state.question_ending = (position > question_position || !question.is_question())
-                .then_some(Ending { position, is_from_link: false, run: run_identity, is_exploring: false });
+            self.view_state.question_ending =
+                (position > question_position || !question.is_question()).then(|| new_ending(position));
         }
     }
 
@@ -128,6 +180,10 @@ impl RunControl<'_> {
     pub(crate) fn return_to_question(&mut self) {
         let Some(position) = self.context().asked_question().map(|question| question.position) else { return };
         let Some((moment, session)) = self.context().linked_moment().zip(self.runs.session_mut()) else { return };
+        // *Show me* has played its answer in a branch of its own.
+        if let Some(ending) = self.view_state.question_ending {
+            session.switch(ending.run.branch);
+        }
         self.playback.update(PlaybackMsg::GoToStep(position), session);
         moment.visit(session);
         (self.lesson_player.answer, *self.notice) = (None, None);

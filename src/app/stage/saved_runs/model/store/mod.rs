@@ -198,7 +198,8 @@ pub fn backup(session: &Session) -> Vec<String> {
     if encoded_run.branch_count() > 1 && encoded_run.fits_in_links() {
         return vec![encoded_run.to_file()];
     }
-    session.save_branches().into_iter().map(|branch| session.with_author_note(branch.run).to_json()).collect()
+    let other_branches = session.branches().into_iter().filter_map(|branch| session.beside(branch.id));
+    std::iter::once(session.clone()).chain(other_branches).map(|branch| branch.branch_with_note().to_json()).collect()
 }
 
 /// Updates a tab that version 1.3 has left in a lesson. That version recorded the lesson's run as the one to reopen,

@@ -1,0 +1,72 @@
+//! The answer to *Who can become leader?*: one sentence, and a row for each node.
+
+use super::reasons::obstacle_sentence;
+use crate::outcome::{Example, NextLeaders, Obstacle, PossibleLeader};
+use crate::raft::{ReplicaId, ReplicaSet};
+use crate::report::wording;
+use crate::session::Session;
+use crate::text::{Phrases, Sentence};
+use crate::{label, tr};
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct NodeRow {
+    pub node: ReplicaId,
+    pub title: String,
+    pub reason: String,
+    /// The run in which the node wins.
+    pub example: Option<Example>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct NextLeaderText {
+    pub headline: String,
+    /// In the order of the nodes, as in the table of their logs.
+    pub rows: Vec<NodeRow>,
+    /// What the answer assumes.
+    pub note: String,
+}
+
+/// Names the nodes that can win. `is_proven` says that no other can.
+pub fn winners_sentence(phrases: Phrases, winners: ReplicaSet, is_proven: bool) -> Sentence {
+    match (winners.is_empty(), is_proven) {
+        (false, _) => tr!("headline-clause", clause = phrases.about_nodes("outcome-can-win", winners)).capital(),
+        (true, true) => tr!("outcome-nobody-can-win"),
+        (true, false) => tr!("outcome-nobody-found"),
+    }
+}
+
+impl NextLeaderText {
+    #[must_use]
+    pub fn of(session: &Session, leaders: &NextLeaders) -> Self {
+        let phrases = wording::phrases(session);
+        let row = |node, title_id, reason: Sentence, example| NodeRow {
+            node,
+            title: wording::plain(session, &phrases.about_nodes(title_id, ReplicaSet::only(node)).capital()),
+            reason: wording::plain(session, &reason),
+            example,
+        };
+        let winner_rows = leaders.winners.iter().map(|&PossibleLeader { node, voters, refusing, example }| {
+            let refusal = if refusing.is_empty() {
+                Sentence::default()
+            } else {
+                phrases.about_nodes("next-leader-refusal", refusing)
+            };
+            let reason = phrases.join([phrases.about_nodes("next-leader-votes", voters), refusal]);
+            row(node, "outcome-can-win", reason, Some(example))
+        });
+        let other_rows = leaders.excluded.iter().map(|&(node, obstacle)| {
+            let title_id = match obstacle {
+                Obstacle::NotFound => "outcome-undetermined",
+                _ if leaders.held_up.contains(node) => "outcome-cannot-win-now",
+                _ => "outcome-cannot-win",
+            };
+            row(node, title_id, obstacle_sentence(phrases, obstacle), None)
+        });
+        let mut rows: Vec<_> = winner_rows.chain(other_rows).collect();
+        rows.sort_by_key(|row| row.node);
+        let winners = leaders.winners.iter().map(|winner| winner.node).collect();
+        let is_proven = leaders.excluded.iter().all(|&(_, obstacle)| obstacle != Obstacle::NotFound);
+        let headline = wording::plain(session, &winners_sentence(phrases, winners, is_proven));
+        Self { headline, rows, note: label!("outcome-assumption") }
+    }
+}

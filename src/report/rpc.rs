@@ -169,7 +169,7 @@ impl MessageNamer {
             NetworkMessage::Peer(message) if network_message.summary().verdict == Verdict::Refused => {
                 message.fields(from, &mut |name, value| match (name, value) {
                     ("errorCode", Value::Word(code)) if code != "NONE" => {
-                        message_name.outcome = Some(format!("✗ {code}"))
+                        message_name.outcome = Some(format!("✗ {code}"));
                     }
                     ("divergingEpoch", Value::EpochEnd(end)) => {
                         message_name.outcome = Some(label!("rpc-diverging", epoch = end.epoch, end = end.end_offset));

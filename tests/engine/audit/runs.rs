@@ -93,7 +93,7 @@ pub fn random(seed: u64) -> Run {
     let mut random = Random::new(seed);
     let mut run = settings(seed, &mut random);
     if random.below(4) == 0 {
-        let rule = random.pick(&ProtocolSettings::rules(run.protocol.family()));
+        let rule = random.pick(ProtocolSettings::rules(run.protocol.family()));
         run.protocol.switch(rule, false);
     }
     played(run, random)
@@ -202,7 +202,7 @@ pub fn crowded(seed: u64) -> Run {
 pub fn each_change(seed: u64) -> impl Iterator<Item = Run> {
     let rules = Family::ALL
         .into_iter()
-        .flat_map(|family| ProtocolSettings::rules(family).into_iter().map(move |rule| (family, rule)));
+        .flat_map(|family| ProtocolSettings::rules(family).iter().map(move |rule| (family, rule)));
     let disabled = rules.zip(seed * 1_000..).map(|((family, rule), seed)| {
         let mut random = Random::new(seed);
         let mut draws = (seed * 64..).map(|seed| settings(seed, &mut random));

@@ -35,7 +35,11 @@ pub fn outcomes_pane(cards: Option<&Cards>, send: &Callback<ShowMe>) -> Html {
             .or(lost_election.map(ShowMe::Forecast));
         html! {
             <li class={outcome.is_some().then_some("possible")}>
-                <span><b>{ title.clone() }</b>{ " · " }{ reason.clone() }</span>
+                <span>
+                    <b>{ title.clone() }</b>
+                    { " · " }
+                    { reason.clone() }
+                </span>
                 if outcome.is_some() || share.is_some() {
                     <span class="share">
                         if let Some((0, _)) = *share {
@@ -56,7 +60,11 @@ pub fn outcomes_pane(cards: Option<&Cards>, send: &Callback<ShowMe>) -> Html {
     };
     html! {
         <div class="outcomes scrolls" tabindex="0" role="group" aria-label={title.clone()}>
-            <h2>{ title.clone() }{ " " }<span>{ summary.clone() }</span></h2>
+            <h2>
+                { title.clone() }
+                { " " }
+                <span>{ summary.clone() }</span>
+            </h2>
             <ul>{ for cards.iter().map(card_item) }</ul>
             <p class="hint">{ note.clone() }</p>
         </div>
@@ -68,7 +76,11 @@ pub fn safe_entries_pane(context: RunContext<'_>, forecasts: Option<&[Forecast]>
     let forecast_item = |Forecast { subject, reason, demonstration }: &Forecast| {
         html! {
             <li>
-                <span><b>{ subject.clone() }</b>{ " · " }{ reason.clone() }</span>
+                <span>
+                    <b>{ subject.clone() }</b>
+                    { " · " }
+                    { reason.clone() }
+                </span>
                 { show_me_button(subject, demonstration.map(ShowMe::Forecast), send) }
             </li>
         }

@@ -51,15 +51,21 @@ fn sentences(inquiry: &Inquiry, cause_chain: &Chain, navigation: Option<(u64, &C
                 } else {
                     <span>{ text }</span>
                 }
-                if let Some(remark) = remark { <b>{ remark }</b> }
+                if let Some(remark) = remark {
+                    <b>{ remark }</b>
+                }
             </li>
         }
     };
     html! {
         <>
             <ol class="chain">{ for cause_chain.links.iter().map(sentence_item) }</ol>
-            if cause_chain.has_untested_faults { <p class="note">{ label!("why-untested") }</p> }
-            if let Some(reason) = general_reason(inquiry, cause_chain) { <p class="card reason">{ reason }</p> }
+            if cause_chain.has_untested_faults {
+                <p class="note">{ label!("why-untested") }</p>
+            }
+            if let Some(reason) = general_reason(inquiry, cause_chain) {
+                <p class="card reason">{ reason }</p>
+            }
         </>
     }
 }
@@ -121,7 +127,9 @@ pub fn panel(
             </h1>
             <div data-announce="true" aria-busy={is_testing_causes.to_string()}>
                 { sentences(inquiry, cause_chain, Some((session.position(), on_effect))) }
-                if is_testing_causes { <p class="note">{ label!("why-testing") }</p> }
+                if is_testing_causes {
+                    <p class="note">{ label!("why-testing") }</p>
+                }
             </div>
             <p class="do">
                 { for remedy_names.enumerate().map(replay_button) }
@@ -158,7 +166,14 @@ pub fn next_leader_panel(
     let row_item = |NodeRow { node, title, reason, example }| {
         let msg = example.map(|example| ShowMe::Outcome(Outcome::Winner(node), example));
         html! {
-            <li><span><b>{ title.clone() }</b>{ " · " }{ reason }</span>{ show_me_button(&title, msg, on_show) }</li>
+            <li>
+                <span>
+                    <b>{ title.clone() }</b>
+                    { " · " }
+                    { reason }
+                </span>
+                { show_me_button(&title, msg, on_show) }
+            </li>
         }
     };
     let question = run.question().filter(|question| question.is_question());
@@ -202,7 +217,11 @@ pub fn diagram_view(
     html! {
         <section class="causes" aria-label={label!("why-diagram")}>
             <div>
-                <p><b>{ label!("why-diagram") }</b>{ " " }<span class="hint">{ count_label }</span></p>
+                <p>
+                    <b>{ label!("why-diagram") }</b>
+                    { " " }
+                    <span class="hint">{ count_label }</span>
+                </p>
                 { segmented_control(label!("why-diagram"), options, on_why) }
             </div>
             <div class="card">

@@ -48,7 +48,11 @@ const QUESTION_CHARS_MAX: usize = 200;
 /// A warning while rules are disabled, so that the run is not mistaken for the real protocol.
 fn disabled_rules_warning(session: &Session) -> Html {
     let (_, warning) = wording::changed_rules_notice(session);
-    html! { if !warning.is_empty() { <p class="altered">{ warning }</p> } }
+    html! {
+        if !warning.is_empty() {
+            <p class="altered">{ warning }</p>
+        }
+    }
 }
 
 /// Whether a panel is open beside the run. The state editor and *Why?* take the whole page instead.
@@ -225,7 +229,9 @@ pub fn sidebar(
             <>
                 <section class="words narration" key={panel_key}>
                     { inline_callout.zip(page.scene.as_ref()).map(|(callout, scene)| callout::ui::callout_block(callout, scene)) }
-                    if let Some(session) = sandbox_session { { disabled_rules_warning(session) } }
+                    if let Some(session) = sandbox_session {
+                        { disabled_rules_warning(session) }
+                    }
                     if is_authoring && page.view_state.overlay() == Overlay::None {
                         { author_bar(&page.author, &page.lesson_tracker.lessons, can_add_step, &on_author_msg) }
                     }
@@ -233,7 +239,12 @@ pub fn sidebar(
                         <p class="title asked">{ note }</p>
                     }
                     { content }
-                    <p class="quotation spoken" data-announce="true">{ quotation }</p>
+                    <p
+                        class="quotation spoken"
+                        data-announce="true"
+                    >
+                        { quotation }
+                    </p>
                     if let Some((card, context)) = inspection.zip(callbacks.panel_context(page)) {
                         { with_form(page, callbacks, inspector::ui::card::inspector(card, &context)) }
                     }

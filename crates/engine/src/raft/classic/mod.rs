@@ -36,7 +36,8 @@
 //! - `check!` evaluates a rule's condition and `applied!` marks its action. Both record the rule for the user
 //!   interface.
 //! - `cx.note` records a decision and its reason as a [`Note`], which the user interface turns into a sentence.
-//! - `self.options` tells whether the user has disabled a [`Rule`] or selected a [`Variant`], to see what then breaks.
+//! - `self.options` tells whether the user has disabled a [`Rule`](super::Rule) or selected a [`Variant`], to see
+//!   what then breaks.
 //!   By default, `enforces` is always true and `has_variant` is always false.
 
 mod append_entries;

@@ -69,8 +69,12 @@ pub fn panel(context: &PanelContext<'_>) -> Html {
             <p class="note">{ label!("panel-branches-help") }</p>
             <ol class="futures">{ for session.branches().iter().map(|branch| branch_item(branch, context)) }</ol>
             <p class="do">
-                if let Some(text) = run.undo_label() { <Button onclick={on_undo}>{ text }</Button> }
-                if session.can_redo() { <Button onclick={on_redo}>{ label!("panel-redo") }</Button> }
+                if let Some(text) = run.undo_label() {
+                    <Button onclick={on_undo}>{ text }</Button>
+                }
+                if session.can_redo() {
+                    <Button onclick={on_redo}>{ label!("panel-redo") }</Button>
+                }
             </p>
         </section>
     }

@@ -105,7 +105,9 @@ pub fn Share(props: &ShareProps) -> Html {
                 <h1 class="headline" tabindex="-1">{ label!("author-share") }</h1>
                 { picker }
                 { share_walkthrough(walkthrough, &sharing.route, presentation_field, on_open_editor, &copied_text) }
-                if sharing.has_comparison { <p class="note">{ label!("share-walkthrough-omits-comparison") }</p> }
+                if sharing.has_comparison {
+                    <p class="note">{ label!("share-walkthrough-omits-comparison") }</p>
+                }
             </section>
         };
     }
@@ -123,14 +125,18 @@ pub fn Share(props: &ShareProps) -> Html {
             { close_panel_button(on_effect) }
             <h1 class="headline" tabindex="-1">{ heading }</h1>
             { picker }
-            if target.is_run() { { note_fields(&sharing.note, &on_effect.reform(Effect::SetNote)) } }
+            if target.is_run() {
+                { note_fields(&sharing.note, &on_effect.reform(Effect::SetNote)) }
+            }
             if sharing.note.is_too_long() {
                 <p class="wrong" role="alert">{ label!("share-note-too-long", max = NOTE_CHARS_MAX) }</p>
             } else {
                 { sharing.distant_note.as_ref().map(|note| distant_note(note, target, on_effect)) }
                 { sharing.answers.as_ref().map(|answers| answer_picker(answers, props.is_presenting, on_effect)) }
                 { link_controls(&address::shared(&sharing.route), &link_label, &copied_text, on_ask) }
-                if let Some(omission) = &sharing.omission { <p class="note">{ omission.clone() }</p> }
+                if let Some(omission) = &sharing.omission {
+                    <p class="note">{ omission.clone() }</p>
+                }
             }
             if let Some(walkthrough) = walkthrough {
                 <p class="do">
@@ -242,7 +248,13 @@ fn collapsible_section(caption: String, hint: String, content: Html) -> Html {
         }
     });
     html! {
-        <details ontoggle={scroll_into_view}><summary>{ caption }<span>{ hint }</span></summary>{ content }</details>
+        <details ontoggle={scroll_into_view}>
+            <summary>
+                { caption }
+                <span>{ hint }</span>
+            </summary>
+            { content }
+        </details>
     }
 }
 

@@ -87,7 +87,11 @@ pub fn answer_picker(answers: &Answers, is_presenting: bool, on_effect: &Callbac
             <summary>{ label!("share-answer") }</summary>
             <Select label={label!("share-answer")} {options} selected={answers.selected_index} {on_change} />
             <div class="answer-preview">
-                <p><b data-announce="true">{ headline.clone() }</b>{ " " }{ explanation.clone() }</p>
+                <p>
+                    <b data-announce="true">{ headline.clone() }</b>
+                    { " " }
+                    { explanation.clone() }
+                </p>
                 { recap_list(results, label!("answer-results")) }
             </div>
         </details>

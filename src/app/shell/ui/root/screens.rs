@@ -126,7 +126,9 @@ impl Root {
                     { story_regions(page.context()) }
                     { outline.as_deref().map(show_outline) }
                 }
-                if let Some(session) = page.session().filter(|_| self.is_printing) { { self.print_sheet(session) } }
+                if let Some(session) = page.session().filter(|_| self.is_printing) {
+                    { self.print_sheet(session) }
+                }
             </main>
         }
     }
@@ -182,11 +184,19 @@ impl Root {
         if let Some(practice_page) = &place_states.practice_page {
             return Some(html! {
                 <div class="screen">
-                    if !browser::is_embedded() { { self.header() } }
-                    <div class="screen-body practice">
-                        if matches!(practice_page, PracticePage::Assignment(_)) && is_framed() { { frame_warning() } }
+                    if !browser::is_embedded() {
+                        { self.header() }
+                    }
+                    <div
+                        class="screen-body practice"
+                    >
+                        if matches!(practice_page, PracticePage::Assignment(_)) && is_framed() {
+                            { frame_warning() }
+                        }
                         { super::practice::content(practice_page, place_states, &callbacks.app) }
-                        if !browser::is_embedded() { { manual::links(&[manual::PRACTICE, manual::ASSIGNMENTS]) } }
+                        if !browser::is_embedded() {
+                            { manual::links(&[manual::PRACTICE, manual::ASSIGNMENTS]) }
+                        }
                     </div>
                 </div>
             });

@@ -136,17 +136,23 @@ pub fn NarrationPanel(props: &NarrationPanelProps) -> Html {
                 class="says"
                 data-announce={announces_line.to_string()}
             >
-                if props.has_line { { render(narration.line()) } }
+                if props.has_line {
+                    { render(narration.line()) }
+                }
             </p>
             { recap_list(&props.results, label!("answer-results")) }
-            if let Some(table) = &props.differences.table { { result_table_view(table) } }
+            if let Some(table) = &props.differences.table {
+                { result_table_view(table) }
+            }
             if let Some(sentence) = &props.differences.sentence {
                 <p class="says difference" data-announce="true">{ sentence.clone() }</p>
             }
             if let Some(glossary_definition) = &props.glossary_definition {
                 <p class="note" data-announce="true">{ glossary_definition.clone() }</p>
             }
-            <p class="do">
+            <p
+                class="do"
+            >
                 if let Some(kind) = props.watch_button {
                     <Button {kind} class="watch" onclick={on_effect.reform(|_| Effect::WatchFromStart)}>
                         { label!("page-watch") }
@@ -209,7 +215,9 @@ pub fn NarrationPanel(props: &NarrationPanelProps) -> Html {
                 }
             </p>
             <p class="note advice" data-announce="true">{ advice }</p>
-            if let Some(usage) = usage { <p class="note invitation">{ usage }</p> }
+            if let Some(usage) = usage {
+                <p class="note invitation">{ usage }</p>
+            }
         </>
     }
 }

@@ -6,7 +6,7 @@ use crate::sim::{Command, DeliveryKey};
 
 impl Sandbox {
     fn flight_of(&self, rpc: Rpc) -> DeliveryKey {
-        self.sim().flights().find(|(_, flight)| flight.message.summary().kind.rpc() == Some(rpc)).expect(rpc.name()).0
+        self.sim().flights().find(|(_, flight)| flight.message.summary().kind.rpc() == Some(rpc)).unwrap().0
     }
 
     fn deliver_flight(&mut self, key: DeliveryKey) {

@@ -86,7 +86,7 @@ impl RunControl<'_> {
             }
             LessonMsg::Back => self.go_back(),
             LessonMsg::Answer(_) if self.context().answers_with_next_leader() => {
-                self.view_state.show(Overlay::NextLeader)
+                self.view_state.show(Overlay::NextLeader);
             }
             LessonMsg::Answer(answer) => {
                 self.lesson_player.answer = answer;

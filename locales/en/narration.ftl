@@ -221,10 +221,8 @@ answer-undecided = { $writes } { $count ->
         [one] is
        *[other] are
     } on { $nodes }, and still undecided
-recap-pending = { $writes } { $count ->
-        [one] is
-       *[other] are
-    } on { $nodes }
+recap-pending-line = Pending: { $list }
+recap-pending = { $writes } on { $nodes }
 recap-pending-list = { $first }; { $next }
 answer-results = What happened since the question
 answer-more-results = … and { $count } more results

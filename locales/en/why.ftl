@@ -430,6 +430,7 @@ outcome-nobody-can-win = No node can win now.
 outcome-nobody-found = The search found no node that can win.
 outcome-other-timing = with other timing
 next-leader-question = Who can become leader?
+next-leader-headline = { $winners } can win, but { $others } cannot.
 next-leader-votes = It can get the { $count ->
         [one] vote
        *[other] votes

@@ -130,6 +130,7 @@ answer-no-leader-possible = 选不出新的领导者。
 answer-failed-elections = 几次选举都失败了
 answer-failed-pre-votes = 几次预投票都失败了
 answer-undecided = { $writes } 仍未有定论，存于{ $nodes }
+recap-pending-line = 尚未提交：{ $list }
 recap-pending = { $writes } 存于{ $nodes }
 recap-pending-list = { $first }；{ $next }
 answer-results = 提问之后发生的事

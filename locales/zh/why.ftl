@@ -321,6 +321,7 @@ outcome-nobody-can-win = 目前没有节点能当选。
 outcome-nobody-found = 没有找到能当选的节点。
 outcome-other-timing = 需要别的时序
 next-leader-question = 谁能成为领导者？
+next-leader-headline = { $winners } 可以当选，{ $others } 不能。
 next-leader-votes = 该节点可以得到{ $nodes } 的选票。
 next-leader-refusal = { $nodes } 的日志更新，所以会拒绝投票。
 outcome-leads = { $node } 是领导者

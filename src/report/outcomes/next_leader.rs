@@ -54,19 +54,27 @@ impl NextLeaderText {
             let reason = phrases.join([phrases.about_nodes("next-leader-votes", voters), refusal]);
             row(node, "outcome-can-win", reason, Some(example))
         });
+        let is_ruled_out = |&(node, obstacle): &_| obstacle != Obstacle::NotFound && !leaders.held_up.contains(node);
+        let ruled_out: ReplicaSet =
+            leaders.excluded.iter().copied().filter(is_ruled_out).map(|(node, _)| node).collect();
         let other_rows = leaders.excluded.iter().map(|&(node, obstacle)| {
             let title_id = match obstacle {
                 Obstacle::NotFound => "outcome-undetermined",
-                _ if leaders.held_up.contains(node) => "outcome-cannot-win-now",
-                _ => "outcome-cannot-win",
+                _ if ruled_out.contains(node) => "outcome-cannot-win",
+                _ => "outcome-cannot-win-now",
             };
             row(node, title_id, obstacle_sentence(phrases, obstacle), None)
         });
         let mut rows: Vec<_> = winner_rows.chain(other_rows).collect();
         rows.sort_by_key(|row| row.node);
-        let winners = leaders.winners.iter().map(|winner| winner.node).collect();
+        let winners: ReplicaSet = leaders.winners.iter().map(|winner| winner.node).collect();
         let is_proven = leaders.excluded.iter().all(|&(_, obstacle)| obstacle != Obstacle::NotFound);
-        let headline = wording::plain(session, &winners_sentence(phrases, winners, is_proven));
-        Self { headline, rows, note: label!("outcome-assumption") }
+        // The headline names both groups, because an author may also ask who cannot win.
+        let headline = if winners.is_empty() || ruled_out.is_empty() {
+            winners_sentence(phrases, winners, is_proven)
+        } else {
+            tr!("next-leader-headline", winners = phrases.nodes(winners), others = phrases.nodes(ruled_out)).capital()
+        };
+        Self { headline: wording::plain(session, &headline), rows, note: label!("outcome-assumption") }
     }
 }

@@ -193,6 +193,7 @@ pub fn main_results(session: &Session, start: u64) -> impl Iterator<Item = u64> 
                 is_result |= match milestone {
                     Milestone::Violated(_) => true,
                     Milestone::Defeated { settles_election: true, .. } => !replace(&mut has_failed_election, true),
+                    Milestone::Committed { entries, .. } => entries.iter().any(LogEntry::is_write),
                     Milestone::CaughtUp { .. } | Milestone::SnapshotTaken { .. } => false,
                     _ => Outcome::of(&milestone) >= Some(Outcome::Leadership),
                 };

@@ -101,11 +101,14 @@ impl<'a> RunContext<'a> {
         let Some((session, moment)) = self.session.zip(self.linked_moment()) else { return false };
         let setup =
             session.commands().iter().take_while(|action| action.step < moment.position && is_setup(action.command));
-        self.is_guest
+        // *Show me* plays in another branch, and leaves that of the question as it was.
+        let is_in_branch_of_question = |ending: Ending| ending.is_next_leader && ending.run.branch == session.branch();
+        let is_unchanged = self.is_guest && session.to_undo().is_none()
+            || self.view_state.question_ending.is_some_and(is_in_branch_of_question);
+        is_unchanged
             && self.is_sandbox()
             && self.view_state.live_question.is_none()
             && !self.playback.is_active()
-            && session.to_undo().is_none()
             && (setup.count() as u64 + 1..=session.length()).contains(&moment.position)
             && session.position() <= moment.position
     }

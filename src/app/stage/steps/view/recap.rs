@@ -61,7 +61,7 @@ pub fn pending_write_lines(session: &Session, writes: &[LogEntry], message_id: &
         .collect()
 }
 
-/// The latest few lines, oldest first.
+/// The latest few moves and wins, oldest first, and then one line for the pending writes.
 pub fn recap(session: &Session) -> Vec<String> {
     let past_marks = session.marks().iter().rev().filter(|mark| (1..=session.position()).contains(&mark.step));
     let wins = past_marks.filter_map(|mark| {
@@ -69,10 +69,10 @@ pub fn recap(session: &Session) -> Vec<String> {
         Some((mark.step, wording::plain(session, &win_name(session, mark.replica, epoch))))
     });
     let lines: BTreeMap<_, _> = action_lines(session).take(LINES_MAX).chain(wins.take(LINES_MAX)).collect();
-    // The pending writes take one line, and the list grows no longer for it.
     let pending_lines = pending_write_lines(session, &uncommitted_writes(session.sim()), "recap-pending");
     let pending_line =
         pending_lines.into_iter().reduce(|first, next| label!("recap-pending-list", first = first, next = next));
-    let older_count = (lines.len() + usize::from(pending_line.is_some())).saturating_sub(LINES_MAX);
+    let pending_line = pending_line.map(|list| label!("recap-pending-line", list = list));
+    let older_count = lines.len().saturating_sub(LINES_MAX);
     lines.into_values().skip(older_count).chain(pending_line).collect()
 }

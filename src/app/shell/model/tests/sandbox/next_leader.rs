@@ -40,7 +40,7 @@ fn why_says_who_can_become_leader_and_who_would_refuse() {
         sandbox.visit.send(PageMsg::Why(WhyMsg::AskNextLeader));
         assert_eq!(sandbox.session().position(), position);
         let NextLeaderText { headline, rows, .. } = shown_text(&sandbox.visit.page).unwrap();
-        assert_eq!(headline, "Nodes 2, 3, 4 and 5 can win.");
+        assert_eq!(headline, "Nodes 2, 3, 4 and 5 can win, but node 1 cannot.");
         assert_eq!(rows[0].title, "Node 1 cannot win");
         assert_eq!(rows[1].reason, "It can get the votes of nodes 2, 3, 4 and 5.");
         assert_eq!(
@@ -53,18 +53,18 @@ fn why_says_who_can_become_leader_and_who_would_refuse() {
 #[test]
 fn a_reader_gets_that_answer_on_request_and_can_watch_each_win() {
     let mut author = Sandbox::after_partial_write();
-    assert_eq!(recap(author.session()).last().unwrap(), "x = 1 is on nodes 1 and 2");
+    assert_eq!(recap(author.session()).last().unwrap(), "Pending: x = 1 on nodes 1 and 2");
     author.type_note("Which servers can become leader?");
     author.visit.send(Effect::ChooseAnswer(ChosenAnswer::NextLeader));
     let sharing = author.sharing();
-    assert_eq!(sharing.answers.unwrap().preview.headline, "Nodes 2, 3, 4 and 5 can win.");
+    assert_eq!(sharing.answers.unwrap().preview.headline, "Nodes 2, 3, 4 and 5 can win, but node 1 cannot.");
 
     let mut reader = BrowserTab::open(&sharing.route.to_url(""));
     for node in [3, 1].map(ReplicaId) {
         assert!(reader.page().context().question().is_some() && shown_text(reader.page()).is_none());
         reader.send(SEE_WHAT_HAPPENS);
         let text = shown_text(reader.page()).unwrap();
-        assert_eq!(text.headline, "Nodes 2, 3, 4 and 5 can win.");
+        assert_eq!(text.headline, "Nodes 2, 3, 4 and 5 can win, but node 1 cannot.");
         assert_eq!(reader.page().session().unwrap().digests(), author.session().digests());
         reader.play(PageMsg::PlayOutcome(ShowMe::Outcome(
             Outcome::Winner(node),
@@ -73,6 +73,7 @@ fn a_reader_gets_that_answer_on_request_and_can_watch_each_win() {
         assert_eq!(reader.page().session().unwrap().leader(), Some((node, 2)));
         assert!(reader.page().context().can_return_to_question());
         reader.send(Effect::BackToQuestion);
+        assert!(reader.page().context().can_watch());
     }
 }
 
@@ -90,6 +91,8 @@ fn outcomes_gives_no_possible_winner_a_share_of_zero() {
 fn the_summary_lists_a_pending_write_that_can_no_longer_commit() {
     let mut author = Sandbox::elected(Family::Classic);
     author.click("Partition, 1, 2, Split, Write, Deliver all, Force timeout, 3, Deliver all, Write, 3, Deliver all");
+    author.click("Heal");
     assert_eq!(author.session().sim().committed_log().last_epoch(), 2);
-    assert_eq!(recap(author.session()).last().unwrap(), "x = 1 is on nodes 1 and 2");
+    assert!(recap(author.session())[0].contains("cut off"), "{:?}", recap(author.session()));
+    assert_eq!(recap(author.session()).last().unwrap(), "Pending: x = 1 on nodes 1 and 2");
 }

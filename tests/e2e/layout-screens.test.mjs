@@ -34,12 +34,17 @@ for (const [name, screen] of Object.entries(SCREENS)) {
   }
 }
 
-test("Share fits a laptop without scrolling, for a question and a lesson in both languages", async (t) => {
+test("Share fits a laptop without scrolling, for a run and a lesson in both languages", async (t) => {
   for (const url of [RIVAL_WRITES, `?lang=zh${RIVAL_WRITES}`, "?lesson=log-repair", "?lang=zh&lesson=who-leads"]) {
     const page = await visit(t, url, DEVICES.laptop);
     await page.locator(".node").first().waitFor();
-    await (url.includes("#") ? typeQuestion(page) : page.locator(".header .share").click());
+    await page.locator(".header .share").click();
     assert.equal(await page.locator(".drawer").evaluate((drawer) => drawer.scrollHeight - drawer.clientHeight), 0, url);
+    if (url.includes("#")) {
+      // The answer to a question moves the other sections down, but never the link.
+      await page.locator("#question").fill(QUESTION);
+      assert.deepEqual(await findFaults(page, { inView: [".answer-preview", ".share-panel .primary"] }), [], url);
+    }
     await page.close();
   }
 });

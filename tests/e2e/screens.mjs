@@ -44,7 +44,7 @@ export const SCREENS = {
   "rules": inTab("Rules"),
   "analysis": inTab("Analysis"),
   "executor": { ...inTab("Executor"), url: LINKS.kraft },
-  "share": { url: RIVAL_WRITES, open: typeQuestion, inView: [".drawer h1", ".takes summary"], keepsLogs: true },
+  "share": { url: RIVAL_WRITES, open: typeQuestion, inView: [".drawer h1", ".answer-preview", ".share-panel .primary"], keepsLogs: true },
   "slide preview": {
     url: RIVAL_WRITES,
     open: async (page) => {

@@ -204,6 +204,7 @@ share-download = Download
 share-file = file
 share-all-branches = All branches
 share-scenario = Scenario
+share-file-omits-comparison = These files hold only this run, without the comparison.
 share-scenario-omits-branches = A scenario has only the branch on screen.
 share-events-as-text = Events as text
 share-events-as-json-lines = Events as JSON lines

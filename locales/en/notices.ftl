@@ -41,6 +41,7 @@ notice-newer = A newer version of this page is available.
 notice-was-hidden = The simulation was paused while this tab was hidden.
 notice-download = Download
 notice-nothing-to-undo = There is nothing to undo here.
+notice-only-raft-starts-with-roles = This run starts with a leader or a candidate. KRaft cannot start in that state, so the two cannot be compared.
 notice-nothing-to-redo = There is nothing to redo here.
 notice-previous-run = Back to the previous run
 notice-go-back-to-it = Go back to it

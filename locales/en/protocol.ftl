@@ -704,6 +704,20 @@ cell-doomed = will be lost
 cell-lost = lost
 cell-refused = refused
 cell-violated = { $property } violated
+repeat-parted = The runs part at “{ $name }”, and later results are not compared. { $opening }, { $reason }.
+parting-extra-leader = { $node } was the leader, while the other run had none
+parting-missing-leader = there was no leader, while the other run had one
+parting-unlike-leader = the leader was { $node }, which had other faults than the other run’s leader
+parting-other-voters = the cluster had other voters
+parting-other-nodes = other nodes were running
+repeat-renumbered = { $opening }, the leader was { $node }.
+repeat-other-winners = Each run has its own timers, so another node can win.
+comparison-sentences = { $first } { $second }
+result-folded = { $count } more { $count ->
+        [one] result
+       *[other] results
+    }
+cell-forgotten = no longer known
 comparison-title = { $first } and { $second }
 comparison-branches-part = The branches part at “{ $name }”.
 step-both = { $first }. { $second }

@@ -198,6 +198,7 @@ share-download = 下载
 share-file = 文件
 share-all-branches = 全部分支
 share-scenario = 场景
+share-file-omits-comparison = 这些文件只包含这一次运行，不包含对比。
 share-scenario-omits-branches = 场景只包含屏幕上的分支。
 share-events-as-text = 事件（文本）
 share-events-as-json-lines = 事件（JSON Lines）

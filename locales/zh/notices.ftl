@@ -41,6 +41,7 @@ notice-newer = 本页面有新版本可用。
 notice-was-hidden = 你离开此标签页时，模拟自动暂停了。
 notice-download = 下载
 notice-nothing-to-undo = 这里没有可以撤销的操作。
+notice-only-raft-starts-with-roles = 这次运行一开始就有领导者或候选人。KRaft 不能从这样的状态开始，所以两者无法对比。
 notice-nothing-to-redo = 这里没有可以重做的操作。
 notice-previous-run = 返回之前的模拟
 notice-go-back-to-it = 返回该模拟

@@ -40,6 +40,8 @@ pub enum Notice {
         has_previous_run: bool,
     },
     NothingToRedo,
+    /// A run whose custom state has a leader or a candidate cannot be compared with KRaft.
+    OnlyRaftStartsWithRoles,
     /// The action is scheduled for this time, in global microseconds.
     Planned(u64),
     /// The run was to continue until a condition holds, but it did not hold within the time limit. The text says why.

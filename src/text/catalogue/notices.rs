@@ -88,6 +88,7 @@ impl Phrases {
             Notice::NotYet(reason) | Notice::Never(reason) => reason.clone(),
             Notice::NothingToUndo { .. } => self.label("notice-nothing-to-undo").into(),
             Notice::NothingToRedo => self.label("notice-nothing-to-redo").into(),
+            Notice::OnlyRaftStartsWithRoles => self.label("notice-only-raft-starts-with-roles").into(),
             Notice::NothingLeft => self.label("notice-nothing-left").into(),
             Notice::Full => self.label("notice-full").into(),
             Notice::Filming => self.label("notice-recording").into(),

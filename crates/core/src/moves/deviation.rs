@@ -20,8 +20,23 @@ pub enum Failure {
     },
 }
 
+/// Why a fault has no fair counterpart in the rerun. From there on, the two runs are no longer the same experiment.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Parting {
+    /// This node leads the rerun, while the original has no leader.
+    ExtraLeader(ReplicaId),
+    /// Only the original has a leader.
+    MissingLeader,
+    /// Other faults affect this leader than the original's.
+    UnlikeLeader(ReplicaId),
+    OtherVoters,
+    OtherNodesRunning,
+    Failed(Failure),
+}
+
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum DeviationKind {
+    Parted(Parting),
     Failed(Failure),
     /// The protocol has no leadership transfer, so this leader has resigned.
     Resigned(ReplicaId),
@@ -39,6 +54,22 @@ pub struct Deviation {
     /// The moment of the original run at which it shows.
     pub position: u64,
     pub at_us: u64,
+}
+
+impl Deviation {
+    pub const fn is_parting(&self) -> bool {
+        matches!(self.kind, DeviationKind::Parted(_))
+    }
+}
+
+/// A move that has named other nodes in the rerun than in the original.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Renumbering {
+    pub original: Placed,
+    /// The position of the rerun before it.
+    pub position: u64,
+    /// The leader of the rerun because of which it did.
+    pub leader: ReplicaId,
 }
 
 /// Whether a node has refused a vote or a pre-vote in a step, because it has recently heard from its leader.

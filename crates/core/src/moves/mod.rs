@@ -10,14 +10,18 @@
 //! | `pause` | Runs the events between two such moves |
 //! | `repeat` | Repeats the moves literally, for *Why?* |
 //! | `turns`, `rerun` | Repeat what the user meant, under other rules |
-//! | `deviation` | Says which moves such a rerun has made differently |
+//! | `correspondence` | Says which node of such a rerun stands for which node of the original |
+//! | `deviation` | Says which moves the rerun has made differently, and where the runs have parted |
 //! | `results`, `peculiarity` | Set the results of two runs side by side, and find what only one has recorded |
+//! | `difference` | Chooses what explains those results |
 //!
 //! Different presses can leave the same commands. Delivering every message singly, in the order in which they are due,
 //! counts as a round, and dropping only messages that the next partition would have dropped counts as part of it.
 
+mod correspondence;
 mod derive;
 mod deviation;
+mod difference;
 mod pause;
 mod peculiarity;
 mod perform;
@@ -30,7 +34,8 @@ pub mod side_effects;
 mod turns;
 
 pub use derive::{Move, MoveKind, moves_between, recorded_wave_length};
-pub use deviation::{Deviation, DeviationKind, Failure, is_refusal_for_leader};
+pub use deviation::{Deviation, DeviationKind, Failure, Parting, is_refusal_for_leader};
+pub use difference::{Difference, failed_request};
 pub use peculiarity::Peculiarity;
 pub use perform::Hindrance;
 pub use repeat::{FailedMove, Repetition};

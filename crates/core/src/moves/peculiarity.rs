@@ -6,14 +6,14 @@ use super::series::is_forced_timeout;
 use crate::milestone::{DefeatCause, Milestone, StepDownReason};
 use crate::raft::{ReplicaId, RoleKind};
 use crate::session::Session;
-use crate::sim::MarkKind;
+use crate::sim::{MarkKind, Placed};
 
 /// How many events after a forced timeout are searched for the end of its pre-vote.
 const PRE_VOTE_EVENTS_MAX: u64 = 200;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Peculiarity {
-    /// The user has last timed out this node, and voters that had a leader have refused its pre-vote.
+    /// The user has timed out this node, and voters that had a leader have refused its pre-vote.
     RefusedPreVote(ReplicaId),
     /// This leader has stepped down, because it no longer heard from a majority.
     LostQuorum(ReplicaId),
@@ -21,8 +21,11 @@ pub enum Peculiarity {
     PreVoteRounds,
 }
 
-fn refused_pre_vote(session: &Session) -> Option<Peculiarity> {
-    let timeout = session.past_commands().iter().rfind(|placed| is_forced_timeout(placed.command))?;
+fn last_refused_pre_vote(session: &Session) -> Option<Peculiarity> {
+    refused_pre_vote(session, *session.past_commands().iter().rfind(|placed| is_forced_timeout(placed.command))?)
+}
+
+pub(super) fn refused_pre_vote(session: &Session, timeout: Placed) -> Option<Peculiarity> {
     let (node, end) = (timeout.command.place(), session.position().min(timeout.step + PRE_VOTE_EVENTS_MAX));
     let was_refused =
         session.milestones(timeout.step + 1..=end).iter().find_map(|reached| match reached.milestone {
@@ -35,7 +38,7 @@ fn refused_pre_vote(session: &Session) -> Option<Peculiarity> {
     was_refused.then_some(Peculiarity::RefusedPreVote(node))
 }
 
-fn lost_quorum(session: &Session) -> Option<Peculiarity> {
+pub(super) fn lost_quorum(session: &Session) -> Option<Peculiarity> {
     session.milestones_at(last_step_down(session)?.step).iter().find_map(|milestone| match *milestone {
         Milestone::SteppedDown { node, reason: StepDownReason::NoQuorum, .. } => Some(Peculiarity::LostQuorum(node)),
         _ => None,
@@ -55,7 +58,7 @@ impl Peculiarity {
     /// The most telling one of two runs, with the index of the run that has it.
     pub fn between(runs: [&Session; 2]) -> Option<(usize, Self)> {
         let differ_in_pre_vote = runs[0].base().protocol.has_pre_vote() != runs[1].base().protocol.has_pre_vote();
-        [lost_quorum, refused_pre_vote, pre_vote_rounds].into_iter().find_map(|find| match runs.map(find) {
+        [lost_quorum, last_refused_pre_vote, pre_vote_rounds].into_iter().find_map(|find| match runs.map(find) {
             [Some(Self::PreVoteRounds), None] | [None, Some(Self::PreVoteRounds)] if !differ_in_pre_vote => None,
             [Some(peculiarity), None] => Some((0, peculiarity)),
             [None, Some(peculiarity)] => Some((1, peculiarity)),

@@ -83,14 +83,23 @@ pub(super) fn chosen_commands(original: &Move) -> &[Placed] {
     }
 }
 
-/// If a move puts up `walls`, drops the messages that cross them.
-pub(super) fn drop_crossing_messages(session: &mut Session, original: &Move, walls: &[Command]) {
+/// If a move puts up `walls`, drops the messages that cross them. `renumber` adapts a drop of the original run.
+pub(super) fn drop_crossing_messages(
+    session: &mut Session,
+    original: &Move,
+    walls: &[Command],
+    renumber: impl Fn(Command) -> Command,
+) {
     let drops = match original.kind {
         MoveKind::Wall { .. } if walls.is_empty() => return,
         MoveKind::Wall { drops_all_crossing: true } => drops_at_wall(session.sim(), session.playhead_us(), walls),
-        MoveKind::Wall { .. } => {
-            original.commands.iter().map(|placed| placed.command).filter(|&placed| is_drop(placed)).collect()
-        }
+        MoveKind::Wall { .. } => original
+            .commands
+            .iter()
+            .map(|placed| placed.command)
+            .filter(|&command| is_drop(command))
+            .map(renumber)
+            .collect(),
         _ => return,
     };
     for drop in drops {

@@ -53,7 +53,7 @@ impl Repetition {
         let Some(next) = self.moves.get(self.made_count) else { return };
         let originals = chosen_commands(next);
         let walls: Vec<_> = originals.iter().filter_map(|&command| substitute(session, command)).collect();
-        drop_crossing_messages(session, next, &walls);
+        drop_crossing_messages(session, next, &walls, std::convert::identity);
         for &original in originals {
             let Some(command) = substitute(session, original) else { continue };
             let result = adapt(session, next.kind, command)

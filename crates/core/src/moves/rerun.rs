@@ -1,5 +1,7 @@
 //! A *rerun* repeats a run under other rules, and follows what the user meant:
 //!
+//! - Every move acts on the [corresponding nodes](super::correspondence). If a fault has no fair counterpart, the runs
+//!   have [parted](Parting), and their later results are not compared.
 //! - A request to the leader goes to the leader on its side of the network, and may wait for an election.
 //! - Once the original has elected a leader or committed a request, the rerun gets the time to do the same. No winner
 //!   is forced, and no time passes for a result that does not come.
@@ -8,15 +10,17 @@
 //! Waiting delays all later moves, so the two runs are aligned by their [turns](super::turns), and each has its own
 //! clock. Whatever goes differently is recorded as a [`Deviation`].
 
+use super::correspondence::{Correspondence, Trade, acting_leader, harms_node};
 use super::derive::{MoveKind, is_leader};
-use super::deviation::{Deviation, DeviationKind, Failure, is_refusal_for_leader};
+use super::deviation::{Deviation, DeviationKind, Failure, Parting, Renumbering, is_refusal_for_leader};
 use super::pause::{Pause, Place};
 use super::perform::{Hindrance, adapt, chosen_commands, drop_crossing_messages, perform};
+use super::results::{Row, compare_renumbered};
 use super::round::{WAVES_MAX, deliveries};
 use super::series::{is_forced_timeout, starts_something};
 use super::side_effects::catch_up;
 use super::turns::{
-    Aim, IntendedMove, Takeover, Turn, is_configuration, is_win, readdressed, requested_entry, turns_of, user_writes,
+    Aim, IntendedMove, Takeover, Turn, is_configuration, is_win, requested_entry, turns_of, user_writes,
 };
 use crate::milestone::refusals_in;
 use crate::raft::{ClientResponse, Family, Payload, ReplicaId, StateMachineRequest};
@@ -49,6 +53,10 @@ pub struct Rerun {
     delay_us: u64,
     pause: Pause,
     deviations: Vec<Deviation>,
+    correspondence: Correspondence,
+    renumberings: Vec<Renumbering>,
+    /// The results just before the runs parted, if they have.
+    rows_at_parting: Option<Vec<Row>>,
     /// Whether a voter has refused because it had a leader, since the user last timed out a node.
     was_vote_refused: bool,
     /// The latest membership change or transfer, which its node may still give up.
@@ -108,6 +116,9 @@ impl Rerun {
             delay_us: 0,
             pause: Pause::START,
             deviations: Vec::new(),
+            correspondence: Correspondence::default(),
+            renumberings: Vec::new(),
+            rows_at_parting: None,
             was_vote_refused: false,
             lasting_request: None,
             examined_mark_count: original.marks().len(),
@@ -128,7 +139,10 @@ impl Rerun {
         };
         let new_offsets = self.examined_end_offset..committed_end(original);
         (self.examined_mark_count, self.examined_end_offset) = (original.marks().len(), new_offsets.end);
+        // A scheduled fault can be checked only once the original has reached it.
+        let new_commands = original.commands().get(self.original.commands().len()..).unwrap_or_default();
         let has_new_result = new_marks.iter().any(is_win)
+            || new_commands.iter().any(|placed| harms_node(placed.command))
             || requested_entry(original.sim(), new_offsets, &user_writes(original)).is_some();
         if !has_new_result {
             return true;
@@ -146,17 +160,44 @@ impl Rerun {
         &self.deviations
     }
 
-    /// The last of them that has shown by a position and a time of the original.
-    pub fn latest_deviation(&self, position: u64, at_us: u64) -> Option<Deviation> {
-        let is_past = |deviation: &&Deviation| deviation.position <= position && deviation.at_us <= at_us;
-        self.deviations.iter().take_while(is_past).last().copied()
+    /// Those that have shown by the present of the original.
+    pub fn past_deviations(&self, original: &Session) -> &[Deviation] {
+        let is_past = |deviation: &&Deviation| {
+            deviation.position <= original.position() && deviation.at_us <= original.playhead_us()
+        };
+        &self.deviations[..self.deviations.iter().take_while(is_past).count()]
+    }
+
+    /// The leader because of which a move has last named other nodes, up to the present of the original. A request that
+    /// only goes to the leader does not count.
+    pub fn renumbering_leader(&self, original: &Session) -> Option<ReplicaId> {
+        let counts = |renumbering: &&Renumbering| {
+            let Placed { step, command, .. } = renumbering.original;
+            step < original.position() && !matches!(command, Command::Append { .. } | Command::Ask { .. })
+        };
+        self.renumberings.iter().rfind(counts).map(|renumbering| renumbering.leader)
+    }
+
+    /// The results of the original and of the rerun, each up to its present.
+    pub fn compare(&self, runs: [&Session; 2]) -> Vec<Row> {
+        let mut rows = compare_renumbered(runs, &self.renumberings);
+        let has_parted = self.past_deviations(runs[0]).iter().any(Deviation::is_parting);
+        if let Some(earlier_rows) = self.rows_at_parting.as_ref().filter(|_| has_parted) {
+            for row in &mut rows {
+                row.is_comparable = row.is_comparable && earlier_rows.contains(row);
+            }
+        }
+        rows
     }
 
     /// The commands that have not had their turn, at the times of the rerun.
     pub fn remaining_commands(&self) -> impl Iterator<Item = Plan> {
         let moves = self.turns[self.taken_turns.len()..].iter().filter_map(Turn::as_move);
         let commands = moves.flat_map(|later| &later.commands);
-        commands.map(|placed| Plan { at_us: placed.at_us.saturating_add(self.delay_us), command: placed.command })
+        commands.map(|placed| Plan {
+            at_us: placed.at_us.saturating_add(self.delay_us),
+            command: self.correspondence.command(placed.command),
+        })
     }
 
     /// How many turns have begun at a moment of the original.
@@ -222,6 +263,16 @@ impl Rerun {
     fn record(&mut self, session: &Session, command: Placed, position: u64, kind: DeviationKind) {
         let at_us = session.playhead_us().saturating_sub(self.delay_us);
         self.deviations.push(Deviation { command, kind, position, at_us });
+    }
+
+    /// Records that the runs part at a command of the original, unless they have parted earlier.
+    fn part(&mut self, session: &Session, command: Placed, parting: Parting) {
+        if self.rows_at_parting.is_none() {
+            let mut original = Session::clone(&self.original);
+            original.seek(command.step);
+            self.rows_at_parting = Some(compare_renumbered([&original, session], &self.renumberings));
+            self.record(session, command, command.step + 1, DeviationKind::Parted(parting));
+        }
     }
 
     /// Runs the events up to and including the original's time `end_us`, but none that comes after the next move.
@@ -357,27 +408,54 @@ impl Rerun {
     }
 
     fn complete_takeover(&mut self, session: &mut Session, takeover: Takeover, position: u64, event_budget: &mut u64) {
-        if running_leader_near(session.sim(), takeover.winner).is_some()
-            || self.await_leader(session, takeover.winner, event_budget).is_none()
+        let winner = self.correspondence.node(takeover.winner);
+        if running_leader_near(session.sim(), winner).is_some()
+            || self.await_leader(session, winner, event_budget).is_none()
         {
             return;
         }
         // After a resignation, the wait needs no sentence of its own.
         if let Some(cause) = takeover.cause.filter(|cause| self.was_vote_refused && is_forced_timeout(cause.command)) {
-            self.record(session, cause, position, DeviationKind::VotersWaited(takeover.winner));
+            self.record(session, cause, position, DeviationKind::VotersWaited(winner));
         }
         if takeover.ends_round {
             self.deliver_all(session);
         }
     }
 
+    /// Brings the correspondence up to date for a move. Before a fault, the rerun gets the time to elect a leader if
+    /// the original has one, and the runs part unless their roles are then the same.
+    fn prepare_move(&mut self, session: &mut Session, intended: &IntendedMove, event_budget: &mut u64) {
+        let Some(roles) = intended.roles else { return };
+        let fault = chosen_commands(&intended.original).iter().find(|placed| harms_node(placed.command));
+        if fault.is_some() && roles.leader.is_some() {
+            self.await_result(session, event_budget, |sim| acting_leader(sim).is_some());
+        }
+        if let (Err(parting), Some(&fault)) = (self.correspondence.match_roles(session.sim(), roles), fault) {
+            self.part(session, fault, parting);
+        }
+    }
+
+    fn record_failure(&mut self, session: &Session, original: Placed, failure: Failure) {
+        match original.command {
+            // Each run has its own messages, so a delivery without a counterpart is not worth a word.
+            Command::RunNow { .. } if !is_forced_timeout(original.command) => {}
+            command if command.is_fault() || command.names_an_event() && !is_forced_timeout(command) => {
+                self.part(session, original, Parting::Failed(failure));
+            }
+            _ => self.record(session, original, original.step + 1, DeviationKind::Failed(failure)),
+        }
+    }
+
     fn make_move(&mut self, session: &mut Session, intended: &IntendedMove, event_budget: &mut u64) {
-        let original = &intended.original;
-        let commands = chosen_commands(original);
-        drop_crossing_messages(session, original, &Vec::from_iter(commands.iter().map(|placed| placed.command)));
+        self.prepare_move(session, intended, event_budget);
+        let (commands, renumber) =
+            (chosen_commands(&intended.original), |command| self.correspondence.command(command));
+        let walls: Vec<_> = commands.iter().map(|placed| renumber(placed.command)).collect();
+        drop_crossing_messages(session, &intended.original, &walls, renumber);
         for &placed in commands {
             if let Err(failure) = self.repeat_command(session, intended, placed, event_budget) {
-                self.record(session, placed, placed.step + 1, DeviationKind::Failed(failure));
+                self.record_failure(session, placed, failure);
             }
         }
         self.pause = Pause::START;
@@ -390,7 +468,7 @@ impl Rerun {
         request: Placed,
         event_budget: &mut u64,
     ) -> Result<ReplicaId, Failure> {
-        let node = request.command.place();
+        let node = self.correspondence.node(request.command.place());
         if let Some(leader) = leader_near(session.sim(), node) {
             return Ok(leader);
         }
@@ -415,9 +493,8 @@ impl Rerun {
         original: Placed,
         event_budget: &mut u64,
     ) -> Result<(), Failure> {
-        let mut command = original.command;
         let rejected = |error| Err(Failure::Hindered(Hindrance::Rejected(error)));
-        match command {
+        match original.command {
             // The tasks of one run have no counterparts in another.
             Command::FailTask { .. } | Command::Cancel { .. } | Command::RunNow { event: EventName::Task { .. } } => {
                 return rejected(CommandError::NoSuchEvent);
@@ -428,10 +505,18 @@ impl Rerun {
             }
             _ => {}
         }
-        if intended.is_for_leader {
-            let leader = self.leader_for(session, original, event_budget)?;
-            command = readdressed(command, leader).unwrap_or(command);
+        let leader = intended.is_for_leader.then(|| self.leader_for(session, original, event_budget)).transpose()?;
+        if let Some(leader) = leader
+            && !self.correspondence.match_leaders(session.sim(), original.command.place(), leader)
+        {
+            self.part(session, original, Parting::UnlikeLeader(leader));
         }
+        let mut command = self.correspondence.command(original.command);
+        // A request goes to the leader even after the runs have parted.
+        if let Some(leader) = leader {
+            command = Trade { leader, other: command.place() }.command(command);
+        }
+        self.correspondence.observe(command);
         if let Some(node) = intended.joining_node.filter(|_| session.base().protocol.family() != Family::Classic) {
             catch_up(session, command.place(), node).map_err(|_| Failure::Hindered(Hindrance::RunIsFull))?;
         }
@@ -444,6 +529,11 @@ impl Rerun {
         {
             command = Command::Resign { replica };
             self.record(session, original, original.step + 1, DeviationKind::Resigned(replica));
+        }
+        if let Some(leader) = self.correspondence.renumbering_leader(original.command)
+            && (starts_something(command) || command.is_fault())
+        {
+            self.renumberings.push(Renumbering { original, position: session.position(), leader });
         }
         let kind = intended.original.kind;
         let is_request =

@@ -3,6 +3,7 @@
 //! times, which differ between any two sets of rules.
 
 use super::derive::is_leader;
+use super::deviation::Renumbering;
 use super::series::is_forced_timeout;
 use super::turns::{is_win, win_after, written_by};
 use crate::explain::stored_log;
@@ -12,9 +13,6 @@ use crate::requests::{Request, open_requests};
 use crate::session::Session;
 use crate::sim::{Command, Mark, MarkKind, Placed, Property};
 use std::collections::BTreeMap;
-
-/// Finding a read again costs a short replay, so only this many of the latest are listed.
-const READS_MAX: usize = 4;
 
 /// What a row of a comparison is about.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -48,6 +46,8 @@ pub enum Cell {
     NotYet,
     /// The run has no such request.
     NotMade,
+    /// The cluster no longer remembers what has become of the request.
+    Forgotten,
     Waiting,
     Won {
         node: ReplicaId,
@@ -73,11 +73,18 @@ pub enum Cell {
 pub struct Row {
     pub subject: Subject,
     pub cells: [Cell; 2],
+    /// False if a result is unknown, or has come about after the runs parted.
+    pub is_comparable: bool,
 }
 
 impl Row {
     pub fn differs(&self) -> bool {
-        self.cells[0] != self.cells[1]
+        self.is_comparable && self.cells[0] != self.cells[1]
+    }
+
+    /// Whether both runs have elected a leader in the same way, although perhaps not the same node.
+    pub fn has_same_kind_of_win(&self) -> bool {
+        matches!(self.cells, [Cell::Won { trigger, .. }, Cell::Won { trigger: other, .. }] if trigger == other)
     }
 }
 
@@ -142,23 +149,23 @@ fn was_refused(session: &Session, placed: Placed) -> bool {
     session.milestones_at(placed.step + 1).iter().any(|milestone| matches!(milestone, Milestone::Refused { .. }))
 }
 
-/// `None` if the write may be among the entries that the committed log no longer has.
-fn uncommitted_write(session: &Session, placed: Placed, write: Payload) -> Option<Cell> {
+fn uncommitted_write(session: &Session, placed: Placed, write: Payload) -> Cell {
     let (sim, node) = (session.sim(), placed.command.place());
     let first_offset = committed_end_before(session, placed);
+    // The write may be among the entries that the committed log no longer has.
     if first_offset < sim.committed_log().start().end_offset {
-        return None;
+        return Cell::Forgotten;
     }
-    let Command::Append { .. } = placed.command else { return Some(Cell::Waiting) };
+    let Command::Append { .. } = placed.command else { return Cell::Waiting };
     if doomed_writes(sim).iter().any(|doomed| doomed.entry.payload == write) {
-        return Some(Cell::Doomed);
+        return Cell::Doomed;
     }
     let is_stored = sim
         .ids()
         .filter_map(|id| stored_log(sim, id))
         .any(|log| (0..log.end_offset()).rev().map_while(|offset| log.get(offset)).any(|entry| entry.payload == write));
     if !is_stored && was_refused(session, placed) {
-        return Some(Cell::Refused);
+        return Cell::Refused;
     }
     // The write can also be in a queue, in a KRaft leader's batch, or only in a message.
     let has_kept_its_role = !session.past_marks().iter().any(|mark| {
@@ -171,7 +178,7 @@ fn uncommitted_write(session: &Session, placed: Placed, write: Payload) -> Optio
         let summary = flight.message.summary();
         key.from == node && summary.entries > 0 && Some(summary.epoch) != present_epoch
     });
-    Some(if is_stored || has_kept_its_role || is_in_flight { Cell::Waiting } else { Cell::Lost })
+    if is_stored || has_kept_its_role || is_in_flight { Cell::Waiting } else { Cell::Lost }
 }
 
 fn writes(session: &Session) -> Vec<Dated> {
@@ -190,12 +197,12 @@ fn writes(session: &Session) -> Vec<Dated> {
     }
     let dated = |((key, value), (placed, count)): ((u16, u64), (Placed, usize))| {
         let cell = match count {
-            0 => uncommitted_write(session, placed, Payload::Set { key, value })?,
+            0 => uncommitted_write(session, placed, Payload::Set { key, value }),
             count => Cell::Committed { count },
         };
-        Some((placed.step + 1, Subject::Write { key, value }, cell))
+        (placed.step + 1, Subject::Write { key, value }, cell)
     };
-    writes.into_iter().filter_map(dated).collect()
+    writes.into_iter().map(dated).collect()
 }
 
 /// `None` if the cluster no longer remembers the read.
@@ -216,11 +223,14 @@ fn read_commands(session: &Session) -> impl Iterator<Item = Placed> {
 }
 
 fn reads(session: &Session) -> Vec<Dated> {
-    let commands: Vec<_> = read_commands(session).enumerate().collect();
-    let latest_commands = commands[commands.len().saturating_sub(READS_MAX)..].iter();
-    let dated =
-        |&(number, placed): &(usize, Placed)| Some((placed.step + 1, Subject::Read(number), read(session, placed)?));
-    latest_commands.filter_map(dated).collect()
+    let forgotten = |(number, placed): (usize, Placed)| (placed, Subject::Read(number), Cell::Forgotten);
+    let mut reads: Vec<_> = read_commands(session).enumerate().map(forgotten).collect();
+    // Finding a read costs a short replay, and the cluster forgets the oldest ones first.
+    for (placed, _, cell) in reads.iter_mut().rev() {
+        let Some(result) = read(session, *placed) else { break };
+        *cell = result;
+    }
+    reads.into_iter().map(|(placed, subject, cell)| (placed.step + 1, subject, cell)).collect()
 }
 
 /// Whether a configuration entry has the members that a change asks for.
@@ -238,14 +248,18 @@ fn completes(payload: Payload, change: MemberChange, nodes: ReplicaSet) -> bool 
     }
 }
 
-fn membership_changes(session: &Session) -> Vec<Dated> {
+/// A row names the nodes by their numbers in the original.
+fn membership_changes(session: &Session, renumberings: &[Renumbering]) -> Vec<Dated> {
     let (sim, log) = (session.sim(), session.sim().committed_log());
     let mut results: Vec<Dated> = Vec::new();
     // A change that the user has repeated counts from its last attempt.
     for &placed in session.past_commands().iter().rev() {
         let Command::ChangeMembers { change, nodes, replica } = placed.command else { continue };
-        let (subject, first_offset) = (Subject::Membership { change, nodes }, committed_end_before(session, placed));
-        if results.iter().any(|&(_, listed, _)| listed == subject) || first_offset < log.start().end_offset {
+        let renumbering = renumberings.iter().rfind(|renumbering| renumbering.position == placed.step);
+        let original = renumbering.map_or(placed, |renumbering| renumbering.original);
+        let Some(subject) = request_subject(session, original) else { continue };
+        let first_offset = committed_end_before(session, placed);
+        if results.iter().any(|&(_, listed, _)| listed == subject) {
             continue;
         }
         let mut later_entries = (first_offset..log.end_offset()).filter_map(|offset| log.get(offset));
@@ -254,7 +268,9 @@ fn membership_changes(session: &Session) -> Vec<Dated> {
             is_leader(sim, replica)
                 && open_requests(sim).iter().any(|open| open.node == replica && is_change(open.request))
         };
-        let cell = if was_refused(session, placed) {
+        let cell = if first_offset < log.start().end_offset {
+            Cell::Forgotten
+        } else if was_refused(session, placed) {
             Cell::Refused
         } else if later_entries.any(|entry| completes(entry.payload, change, nodes)) {
             Cell::Committed { count: 1 }
@@ -269,30 +285,32 @@ fn membership_changes(session: &Session) -> Vec<Dated> {
 }
 
 /// The results of a run up to its present, in the order in which their subjects came up.
-fn results(session: &Session) -> Vec<Dated> {
-    let mut results = [leaders, writes, reads, membership_changes].map(|results_of| results_of(session)).concat();
+fn results(session: &Session, renumberings: &[Renumbering]) -> Vec<Dated> {
+    let mut results =
+        [leaders(session), writes(session), reads(session), membership_changes(session, renumberings)].concat();
     let violation = session.sim().violations().first();
     results.extend(violation.map(|violation| (violation.step, Subject::Violation, Cell::Violated(violation.property))));
     results.sort_by_key(|&(position, ..)| position);
     results
 }
 
-/// Whether a run has the request that a subject stands for.
-fn has_request(session: &Session, subject: Subject) -> bool {
-    let mut commands = session.past_commands().iter().map(|placed| placed.command);
-    match subject {
-        Subject::Leader(_) | Subject::Violation => false,
-        Subject::Write { key, value } => commands.any(|command| written_by(session.sim(), command) == Some((key, value))),
-        Subject::Read(number) => read_commands(session).count() > number,
-        Subject::Membership { change, nodes } => commands.any(|command| {
-            matches!(command, Command::ChangeMembers { change: made, nodes: named, .. } if (made, named) == (change, nodes))
-        }),
+/// The subject of the row that tells what has become of a command. `None` unless it is a request with such a row.
+pub(super) fn request_subject(session: &Session, placed: Placed) -> Option<Subject> {
+    match placed.command {
+        Command::ChangeMembers { change, nodes, .. } => Some(Subject::Membership { change, nodes }),
+        Command::Ask { .. } => read_commands(session).position(|read| read.step == placed.step).map(Subject::Read),
+        command => written_by(session.sim(), command).map(|(key, value)| Subject::Write { key, value }),
     }
 }
 
-/// The results of two runs side by side. A request is left out if one run has made it, but no longer remembers its result.
+/// The results of two runs side by side.
 pub fn compare(runs: [&Session; 2]) -> Vec<Row> {
-    let [first_results, second_results] = runs.map(results);
+    compare_renumbered(runs, &[])
+}
+
+/// The same, if some moves of the second run have named other nodes.
+pub(super) fn compare_renumbered([first, second]: [&Session; 2], renumberings: &[Renumbering]) -> Vec<Row> {
+    let (first_results, second_results) = (results(first, &[]), results(second, renumberings));
     let mut rows: Vec<(Subject, [Option<Cell>; 2])> =
         first_results.into_iter().map(|(_, subject, cell)| (subject, [Some(cell), None])).collect();
     // What only the second run has follows the row that precedes it there.
@@ -308,13 +326,10 @@ pub fn compare(runs: [&Session; 2]) -> Vec<Row> {
         *second_cell = Some(cell);
         next_index = next_index.max(index + 1);
     }
-    let cell_in = |session: &Session, subject, cell: Option<Cell>| match subject {
-        _ if cell.is_some() => cell,
-        Subject::Leader(_) | Subject::Violation => Some(Cell::NotYet),
-        _ => (!has_request(session, subject)).then_some(Cell::NotMade),
+    let complete = |(subject, cells): (Subject, [Option<Cell>; 2])| {
+        let is_request = !matches!(subject, Subject::Leader(_) | Subject::Violation);
+        let cells = cells.map(|cell| cell.unwrap_or(if is_request { Cell::NotMade } else { Cell::NotYet }));
+        Row { subject, cells, is_comparable: !cells.contains(&Cell::Forgotten) }
     };
-    let complete = |(subject, [first, second]): (Subject, [Option<Cell>; 2])| {
-        Some(Row { subject, cells: [cell_in(runs[0], subject, first)?, cell_in(runs[1], subject, second)?] })
-    };
-    rows.into_iter().filter_map(complete).collect()
+    rows.into_iter().map(complete).collect()
 }

@@ -1,6 +1,7 @@
 //! Reads from a run what the user meant, as a list of *turns* for a [rerun](super::Rerun). A turn is a move, or a
 //! result that the rerun gets time for: the end of an election, or the commit of one of the user's requests.
 
+use super::correspondence::Roles;
 use super::derive::{Move, MoveKind, is_leader, visit_moves};
 use super::series::{is_directly_followed, is_forced_timeout};
 use super::side_effects::is_delivery_at;
@@ -15,6 +16,8 @@ pub(super) struct IntendedMove {
     pub original: Move,
     /// Whether it is a request to whichever node leads.
     pub is_for_leader: bool,
+    /// Those of the original just before it. `None` for a scheduled command that the original has not reached.
+    pub roles: Option<Roles>,
     /// The node that it makes a voter, if the user has left it to *Add node* or to the leader to bring it up to date.
     pub joining_node: Option<ReplicaId>,
 }
@@ -56,18 +59,16 @@ impl Turn {
     }
 }
 
-/// The same request for another node. `None` for a command that is no request to a leader.
-pub(super) fn readdressed(mut command: Command, leader: ReplicaId) -> Option<Command> {
-    match &mut command {
-        Command::Append { replica, .. }
-        | Command::Ask { replica, .. }
-        | Command::ChangeMembers { replica, .. }
-        | Command::Transfer { replica, .. }
-        | Command::Resign { replica }
-        | Command::Upgrade { replica } => *replica = leader,
-        _ => return None,
-    }
-    Some(command)
+const fn is_request_to_leader(command: Command) -> bool {
+    matches!(
+        command,
+        Command::Append { .. }
+            | Command::Ask { .. }
+            | Command::ChangeMembers { .. }
+            | Command::Transfer { .. }
+            | Command::Resign { .. }
+            | Command::Upgrade { .. }
+    )
 }
 
 fn added_voter(command: Command) -> Option<ReplicaId> {
@@ -101,7 +102,7 @@ pub(super) fn written_by(sim: &Sim, command: Command) -> Option<(u16, u64)> {
     }
 }
 
-const fn starts_election(command: Command) -> bool {
+pub(super) const fn starts_election(command: Command) -> bool {
     is_forced_timeout(command) || matches!(command, Command::Transfer { .. })
 }
 
@@ -186,7 +187,8 @@ pub(super) fn turns_of(original: &Session) -> Vec<Turn> {
         }
         let node = placed.command.place();
         turns.push(Turn::of_move(IntendedMove {
-            is_for_leader: readdressed(placed.command, node).is_some() && is_leader(sim, node),
+            is_for_leader: is_request_to_leader(placed.command) && is_leader(sim, node),
+            roles: Some(Roles::of(sim)),
             joining_node,
             original: made_move,
         }));
@@ -196,7 +198,8 @@ pub(super) fn turns_of(original: &Session) -> Vec<Turn> {
     turns.extend(original.scheduled().iter().map(|&plan| {
         Turn::of_move(IntendedMove {
             original: Move::scheduled(plan, last_position),
-            is_for_leader: readdressed(plan.command, plan.command.place()).is_some(),
+            is_for_leader: is_request_to_leader(plan.command),
+            roles: None,
             joining_node: None,
         })
     }));

@@ -9,7 +9,7 @@ use crate::app::stage::callout::view::placement::place_whole_bubble;
 use crate::app::stage::cluster::ui::drawing::ClusterView;
 use crate::app::stage::cluster::ui::viewport::Viewport;
 use crate::app::stage::cluster::view::placement::StageArea;
-use crate::app::stage::narration::ui::results::result_table_view;
+use crate::app::stage::narration::ui::results::ResultTableView;
 use crate::app::stage::node_table::ui::legend::legend;
 use crate::app::stage::node_table::ui::table::Table;
 use crate::app::stage::node_table::view::table::NodeTable;
@@ -137,7 +137,7 @@ impl SlideView {
                     <h1>{ text.headline.replace(" = ", "\u{a0}=\u{a0}") }</h1>
                     <p>{ text.body.replace(" = ", "\u{a0}=\u{a0}") }</p>
                     if let Some(table) = &slide.differences.table {
-                        { result_table_view(table) }
+                        <ResultTableView table={table.clone()} />
                     }
                     if let Some(sentence) = &slide.differences.sentence {
                         <p>{ sentence.clone() }</p>

@@ -14,6 +14,7 @@ use crate::app::stage::run::model::effect::Effect;
 use crate::label;
 use crate::raft::ReplicaSet;
 use crate::report::wording::language;
+use crate::session::Session;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -35,6 +36,19 @@ fn side_headline(name: &str, headline: Option<String>) -> Html {
     }
 }
 
+/// The footer's clock serves both runs, until one of them has waited. Each side then shows its own.
+fn side_clock(run: RunContext<'_>, side: Option<&Session>) -> Html {
+    let compared_run = run.compared_run.filter(|compared_run| !compared_run.is_from_lesson());
+    let has_waited = compared_run
+        .zip(run.session)
+        .is_some_and(|(compared_run, session)| compared_run.session().playhead_us() > session.playhead_us());
+    html! {
+        if let Some(side) = side.filter(|_| has_waited) {
+            <span class="side-clock">{ language().time(side.playhead_us()) }</span>
+        }
+    }
+}
+
 /// The name and the headline of the current run during a comparison.
 pub fn current_heading(run: RunContext<'_>, headline: Option<String>) -> Html {
     let Some([name, _]) = run_names(run) else { return html! {} };
@@ -42,6 +56,7 @@ pub fn current_heading(run: RunContext<'_>, headline: Option<String>) -> Html {
         <div class="comparison-heading">
             <b>{ name.clone() }</b>
             { side_headline(&name, headline) }
+            { side_clock(run, run.session) }
         </div>
     }
 }
@@ -55,11 +70,8 @@ pub fn compared_run_view(
     pointed: ReplicaSet,
     on_effect: &Callback<Effect>,
 ) -> Html {
-    let (Some(compared_run), Some(session)) = (run.compared_run, run.session) else { return html! {} };
+    let Some(compared_run) = run.compared_run else { return html! {} };
     let [_, heading] = run_names(run).unwrap_or_default();
-    // The footer has the clock of the current run.
-    let compared_us = compared_run.session().playhead_us();
-    let has_own_clock = compared_us > session.playhead_us() && !compared_run.is_from_lesson();
     let on_close = on_effect.reform(|_: MouseEvent| Effect::Branches(BranchMsg::Compare(None)));
     let cluster_view = match &viewport.layout {
         Some(layout) => html! {
@@ -85,9 +97,7 @@ pub fn compared_run_view(
                 } else {
                     { side_headline(&heading, headline) }
                 }
-                if has_own_clock {
-                    <span class="side-clock">{ language().time(compared_us) }</span>
-                }
+                { side_clock(run, Some(compared_run.session())) }
                 if !compared_run.is_from_lesson() {
                     <Button size={ButtonSize::Small} onclick={on_close}>{ label!("panel-close") }</Button>
                 }

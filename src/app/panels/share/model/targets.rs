@@ -261,10 +261,11 @@ impl Shareable<'_> {
         let run = without_passed_question(if is_start { run.rewound() } else { run });
         sharing.route = Route { fragment: run.to_link(), view: self.view_parameters.clone(), ..Route::default() };
         sharing.omission = self.omission();
-        if is_start {
-            // *Why?* would open at the moment that it explains.
+        if is_start || self.run.compared_run.is_some() {
+            // *Why?* would open at the moment that it explains, and would hide the second run.
             sharing.route.view.take(WHY);
-        } else if !self.session.is_at_note() && session.is_at_note() {
+        }
+        if !is_start && !self.session.is_at_note() && session.is_at_note() {
             // These describe the moment on screen.
             for name in [WHY, PANEL, "select"] {
                 sharing.route.view.take(name);

@@ -367,6 +367,9 @@ fn ExportSections(ExportSectionsProps { share_props: share, copied_text }: &Expo
                     if share.run_files.len() > 1 {
                         <p class="note">{ label!("share-scenario-omits-branches") }</p>
                     }
+                    if share.sharing.has_comparison {
+                        <p class="note">{ label!("share-file-omits-comparison") }</p>
+                    }
                     { time_field(label!("share-start-time"), &from) }
                     { time_field(label!("share-end-time"), &to) }
                     <p class="buttons">

@@ -2,17 +2,17 @@
 //! page shows their results, and gives no verdict.
 
 use crate::app::common::view::options::differing_options;
-use crate::app::stage::narration::view::deviations::{describe_deviation, describe_peculiarity};
-use crate::app::stage::narration::view::results::{ResultTable, repeated_result, result_table};
-use crate::app::stage::run::model::comparison::{ComparedRun, ComparisonTarget};
+use crate::app::stage::narration::view::deviations::{describe_difference, describe_renumbering};
+use crate::app::stage::narration::view::results::{ResultTable, result_table};
+use crate::app::stage::run::model::comparison::ComparedRun;
 use crate::app::stage::run::model::context::RunContext;
 use crate::app::stage::run::model::option_change::{OptionChange, Outcome};
 use crate::app::stage::steps::view::move_names::series_name;
-use crate::moves::{Cell, Peculiarity, Row, compare, series_at};
+use crate::label;
+use crate::moves::{Cell, Difference, Rerun, Row, series_at};
 use crate::report::narration::headline::{headline, headlines_on_one_subject};
 use crate::report::wording;
 use crate::session::Session;
-use crate::{label, tr};
 
 /// What the page says about two runs.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -33,9 +33,13 @@ pub fn side_headlines(run: RunContext<'_>) -> Option<[String; 2]> {
     let (session, compared_run) = compared_runs(run)?;
     let runs = [session, compared_run.session()];
     // Which node wins an election is a matter of chance.
-    let differs = |row: &Row| row.differs() && !matches!(row.cells, [Cell::Won { .. }, Cell::Won { .. }]);
-    let statements =
-        if compare(runs).iter().any(differs) { runs.map(headline) } else { headlines_on_one_subject(runs) };
+    let differs =
+        |row: &Row| row.cells[0] != row.cells[1] && !matches!(row.cells, [Cell::Won { .. }, Cell::Won { .. }]);
+    let statements = if compared_run.rows(session).iter().any(differs) {
+        runs.map(headline)
+    } else {
+        headlines_on_one_subject(runs)
+    };
     Some([0, 1].map(|side| wording::plain(runs[side], &statements[side].text)))
 }
 
@@ -46,27 +50,33 @@ fn parting_of_branches(session: &Session, compared_run: &ComparedRun) -> Option<
     Some(label!("comparison-branches-part", name = name_in(session).or_else(|| name_in(compared_run.session()))?))
 }
 
-/// The latest move that has gone differently under the other protocol, or else what only one protocol has done.
-fn protocol_sentence(session: &Session, compared_run: &ComparedRun) -> Option<String> {
-    let runs = [session, compared_run.session()];
-    let opening = |side: usize| label!("repeat-in-protocol", protocol = wording::words(runs[side]).protocol);
-    if let Some(deviation) = compared_run.latest_deviation(session) {
-        return Some(describe_deviation(runs, opening(1), deviation));
-    }
-    let (side, peculiarity) = Peculiarity::between(runs)?;
-    Some(describe_peculiarity(runs[side], opening(side), peculiarity))
+fn join(sentences: [Option<String>; 2]) -> Option<String> {
+    sentences
+        .into_iter()
+        .flatten()
+        .reduce(|first, second| label!("comparison-sentences", first = first, second = second))
+}
+
+/// Explains the results under the other protocol, and says if a move has landed on another node there.
+fn protocol_sentence(runs: [&Session; 2], rerun: &Rerun, rows: &[Row]) -> Option<String> {
+    let [session, repeated] = runs;
+    let openings = runs.map(|run| label!("repeat-in-protocol", protocol = wording::words(run).protocol));
+    let renumbering =
+        rerun.renumbering_leader(session).map(|leader| describe_renumbering(repeated, openings[1].clone(), leader));
+    let difference = Difference::between(runs, rows, rerun.past_deviations(session));
+    join([difference.map(|difference| describe_difference(runs, openings, difference)), renumbering])
 }
 
 fn of_comparison(session: &Session, compared_run: &ComparedRun) -> Differences {
     if compared_run.is_behind() {
         return Differences::default();
     }
-    let runs = [session, compared_run.session()];
+    let (runs, rows) = ([session, compared_run.session()], compared_run.rows(session));
     Differences {
-        table: compared_run.names(session).and_then(|names| result_table(runs, names, &compare(runs))),
-        sentence: match compared_run.target() {
-            Some(ComparisonTarget::Protocol) => protocol_sentence(session, compared_run),
-            _ => parting_of_branches(session, compared_run),
+        table: compared_run.names(session).and_then(|names| result_table(runs, names, &rows)),
+        sentence: match compared_run.rerun() {
+            Some(rerun) => protocol_sentence(runs, rerun, &rows),
+            None => parting_of_branches(session, compared_run),
         },
     }
 }
@@ -83,15 +93,15 @@ fn of_option_change(repeated: &Session, change: &OptionChange) -> Option<String>
     };
     // Beyond the end of the original, there is nothing to compare with.
     let is_compared = change.end_us.is_some_and(|end_us| repeated.playhead_us() <= end_us);
-    match change.outcome {
-        Outcome::Differs { row, leader } => {
-            let sentence = tr!("repeat-result", opening = opening, result = repeated_result(repeated, row, leader));
-            Some(wording::plain(repeated, &sentence))
+    let renumbering = change.renumbering_leader.map(|leader| describe_renumbering(repeated, opening.clone(), leader));
+    let outcome = match change.outcome {
+        Outcome::Differs(difference) => {
+            Some(describe_difference([original, repeated], [String::new(), opening], difference))
         }
-        Outcome::Deviates(deviation) => Some(describe_deviation([original, repeated], opening, deviation)),
         Outcome::SameAfterPreVotes => is_compared.then(|| label!("option-only-pre-votes")),
         Outcome::Same => is_compared.then(|| label!("option-same-result", options = options_name)),
-    }
+    };
+    join([outcome, renumbering])
 }
 
 pub fn differences(run: RunContext<'_>) -> Differences {

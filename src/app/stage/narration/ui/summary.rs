@@ -1,7 +1,7 @@
 //! Draws the [narration](crate::app::stage::narration) beside the cluster: the headline, the sentence below it,
 //! buttons such as *Why?* and *Undo*, and the hint.
 
-use super::results::result_table_view;
+use super::results::ResultTableView;
 use crate::app::common::ui::button::{Button, ButtonKind};
 use crate::app::common::ui::recap::recap_list;
 use crate::app::common::ui::sentence::{SentenceMsg, render_sentence};
@@ -71,8 +71,8 @@ pub struct NarrationPanelProps {
     pub differences: Differences,
     /// The position after the first event in which two compared branches differ.
     pub parting_position: Option<u64>,
-    /// Whether the run has just been repeated with other options.
-    pub has_original_run: bool,
+    /// Opens the original, if the run has just been repeated with other options.
+    pub way_back: Option<RunsMsg>,
     pub on_effect: Callback<Effect>,
     pub on_sentence: Callback<SentenceMsg>,
     pub on_why: Callback<()>,
@@ -142,7 +142,7 @@ pub fn NarrationPanel(props: &NarrationPanelProps) -> Html {
             </p>
             { recap_list(&props.results, label!("answer-results")) }
             if let Some(table) = &props.differences.table {
-                { result_table_view(table) }
+                <ResultTableView table={table.clone()} />
             }
             if let Some(sentence) = &props.differences.sentence {
                 <p class="says difference" data-announce="true">{ sentence.clone() }</p>
@@ -199,8 +199,8 @@ pub fn NarrationPanel(props: &NarrationPanelProps) -> Html {
                 if props.is_live_note {
                     <Button onclick={on_effect.reform(|_| Effect::ShowLiveCode(true))}>{ label!("qr-show") }</Button>
                     <Button onclick={on_effect.reform(|_| Effect::CloseLiveQuestion)}>{ label!("qr-close") }</Button>
-                } else if props.has_original_run {
-                    <Button class="undo" onclick={on_effect.reform(|_| Effect::Runs(RunsMsg::Back))}>
+                } else if let Some(msg) = props.way_back.clone() {
+                    <Button class="undo" onclick={on_effect.reform(move |_| Effect::Runs(msg.clone()))}>
                         { label!("option-undo") }
                     </Button>
                 } else if let Some(undo_label) = &props.undo_label {
@@ -272,7 +272,7 @@ pub fn panel(
             results={if is_at_answer { answered_results(run) } else { Vec::new() }}
             withholds_controls={run.withholds_controls()}
             is_for_reader={run.is_for_reader()}
-            has_original_run={has_buttons && run.toolbar.option_change.as_ref().is_some_and(|change| !change.is_linked)}
+            way_back={run.toolbar.option_change.as_ref().filter(|_| has_buttons).map(|change| change.way_back())}
             on_effect={on_effect.clone()}
             on_sentence={on_sentence.clone()}
             on_why={on_why.clone()}

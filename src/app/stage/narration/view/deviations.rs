@@ -1,13 +1,14 @@
 //! Says how a [rerun](crate::moves::Rerun) under another protocol or option has made a move differently, or what only
 //! one of two runs has recorded.
 
+use super::results::repeated_result;
 use crate::app::stage::steps::view::move_names::series_name;
-use crate::moves::{Deviation, DeviationKind, Failure, Hindrance, Peculiarity, Series};
+use crate::moves::{Deviation, DeviationKind, Difference, Failure, Hindrance, Parting, Peculiarity, Series};
 use crate::raft::{ClientResponse, RefusedRequest, ReplicaId, RequestError};
 use crate::report::wording::{self, language, phrases};
 use crate::session::Session;
 use crate::text::Sentence;
-use crate::tr;
+use crate::{label, tr};
 
 fn node_name(node: ReplicaId) -> Sentence {
     language().who(node)
@@ -41,8 +42,23 @@ fn failure_reason(repeated: &Session, failure: Failure) -> (Option<ReplicaId>, S
     }
 }
 
+/// The clause that says why a fault has no fair counterpart in the repeated run.
+fn parting_reason(repeated: &Session, parting: Parting) -> Sentence {
+    match parting {
+        Parting::ExtraLeader(node) => tr!("parting-extra-leader", node = node_name(node)),
+        Parting::MissingLeader => tr!("parting-missing-leader"),
+        Parting::UnlikeLeader(node) => tr!("parting-unlike-leader", node = node_name(node)),
+        Parting::OtherVoters => tr!("parting-other-voters"),
+        Parting::OtherNodesRunning => tr!("parting-other-nodes"),
+        Parting::Failed(failure) => {
+            let (_, reason) = failure_reason(repeated, failure);
+            reason
+        }
+    }
+}
+
 /// `opening` names the rules of the repeated run, as in "With PreVote".
-pub fn describe_deviation([original, repeated]: [&Session; 2], opening: String, deviation: Deviation) -> String {
+fn describe_deviation([original, repeated]: [&Session; 2], opening: String, deviation: Deviation) -> String {
     let name = Series::first_of(&[deviation.command]).map(|series| series_name(original, series)).unwrap_or_default();
     let sentence = match deviation.kind {
         DeviationKind::Failed(failure) => match failure_reason(repeated, failure) {
@@ -51,6 +67,9 @@ pub fn describe_deviation([original, repeated]: [&Session; 2], opening: String, 
             }
             (None, reason) => tr!("repeat-failed", opening = opening, name = name, reason = reason),
         },
+        DeviationKind::Parted(parting) => {
+            tr!("repeat-parted", name = name, opening = opening, reason = parting_reason(repeated, parting))
+        }
         DeviationKind::Resigned(node) => tr!("repeat-resigned", opening = opening, node = node_name(node)),
         DeviationKind::VotersWaited(node) => tr!("repeat-voters-waited", opening = opening, node = node_name(node)),
         DeviationKind::RequestWaited(winner) => {
@@ -61,7 +80,7 @@ pub fn describe_deviation([original, repeated]: [&Session; 2], opening: String, 
 }
 
 /// `opening` names the rules of `session`, the run that has the peculiarity.
-pub fn describe_peculiarity(session: &Session, opening: String, peculiarity: Peculiarity) -> String {
+fn describe_peculiarity(session: &Session, opening: String, peculiarity: Peculiarity) -> String {
     let sentence = match peculiarity {
         Peculiarity::RefusedPreVote(node) => tr!("repeat-pre-vote-refused", opening = opening, node = node_name(node)),
         Peculiarity::LostQuorum(node) if wording::words(session).pulls => {
@@ -71,4 +90,25 @@ pub fn describe_peculiarity(session: &Session, opening: String, peculiarity: Pec
         Peculiarity::PreVoteRounds => tr!("repeat-pre-vote-rounds", opening = opening),
     };
     wording::plain(session, &sentence)
+}
+
+/// `openings` name the rules of each run.
+pub fn describe_difference(runs: [&Session; 2], openings: [String; 2], difference: Difference) -> String {
+    let ([_, repeated], [_, opening]) = (runs, openings.clone());
+    match difference {
+        Difference::Deviation(deviation) => describe_deviation(runs, opening, deviation),
+        Difference::Peculiarity(side, peculiarity) => {
+            describe_peculiarity(runs[side], openings[side].clone(), peculiarity)
+        }
+        Difference::Winners => label!("repeat-other-winners"),
+        Difference::Result { row, leader } => {
+            let sentence = tr!("repeat-result", opening = opening, result = repeated_result(repeated, row, leader));
+            wording::plain(repeated, &sentence)
+        }
+    }
+}
+
+/// Says why a move has named other nodes in the repeated run.
+pub fn describe_renumbering(repeated: &Session, opening: String, leader: ReplicaId) -> String {
+    wording::plain(repeated, &tr!("repeat-renumbered", opening = opening, node = node_name(leader)))
 }

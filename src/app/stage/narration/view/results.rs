@@ -9,7 +9,7 @@ use crate::session::Session;
 use crate::text::Sentence;
 use crate::tr;
 
-/// A longer table shows only its key rows.
+/// A longer table folds the rows that matter least.
 const ROWS_MAX: usize = 4;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -17,8 +17,8 @@ pub struct ResultRow {
     pub subject: String,
     pub cells: [String; 2],
     pub differs: bool,
-    /// Whether it is the first row that differs, or the latest. A phone shows only those.
-    pub is_key: bool,
+    /// Whether only its count shows at first. The latest row, those that differ and lost writes are never folded.
+    pub is_folded: bool,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -57,6 +57,7 @@ fn cell_text(session: &Session, subject: Subject, cell: Cell, other_cell: Cell) 
         Cell::NotYet if subject == Subject::Violation => tr!("cell-safe"),
         Cell::NotYet => tr!("cell-not-yet"),
         Cell::NotMade => tr!("cell-not-made"),
+        Cell::Forgotten => tr!("cell-forgotten"),
         Cell::Waiting => tr!("cell-waiting"),
         Cell::Won { node, trigger } => match (other_cell, trigger) {
             (Cell::Won { trigger: other_trigger, .. }, _) if other_trigger == trigger => language().who(node),
@@ -76,18 +77,19 @@ fn cell_text(session: &Session, subject: Subject, cell: Cell, other_cell: Cell) 
 
 /// `None` while neither run has a result.
 pub fn result_table(runs: [&Session; 2], names: [String; 2], rows: &[Row]) -> Option<ResultTable> {
-    let key_indexes = [rows.iter().position(Row::differs), Some(rows.len().checked_sub(1)?)];
+    let last_index = rows.len().checked_sub(1)?;
     let word = |(index, row): (usize, &Row)| {
-        let (is_key, [first, second]) = (key_indexes.contains(&Some(index)), row.cells);
+        let [first, second] = row.cells;
         let text_in = |session, cell, other| wording::plain(session, &cell_text(session, row.subject, cell, other));
-        (is_key || rows.len() <= ROWS_MAX).then(|| ResultRow {
+        let is_alarming = row.cells.iter().any(|cell| matches!(cell, Cell::Doomed | Cell::Lost | Cell::Violated(_)));
+        ResultRow {
             subject: wording::plain(runs[0], &subject_name(runs[0], row.subject)),
             cells: [text_in(runs[0], first, second), text_in(runs[1], second, first)],
             differs: row.differs(),
-            is_key,
-        })
+            is_folded: rows.len() > ROWS_MAX && !(row.differs() || is_alarming || index == last_index),
+        }
     };
-    Some(ResultTable { names, rows: rows.iter().enumerate().filter_map(word).collect() })
+    Some(ResultTable { names, rows: rows.iter().enumerate().map(word).collect() })
 }
 
 /// Says who leads in the second run of a row, as a clause. `previous_leader` has won the election before.

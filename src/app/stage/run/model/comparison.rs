@@ -8,12 +8,13 @@ use crate::app::common::model::route::COMPARED_PROTOCOL;
 use crate::app::common::view::options::with_protocol;
 use crate::app::stage::cluster::view::scene::{Scene, scene};
 use crate::executor::NEVER;
-use crate::moves::{Deviation, Rerun, Series};
+use crate::moves::{Rerun, Row, Series, compare};
 use crate::raft::{ReplicaId, ReplicaSet};
 use crate::report::wording::{language, words};
 use crate::scenario::Run;
 use crate::session::Session;
 use crate::sim::Command;
+use crate::text::Notice;
 
 /// The most steps that the second run takes in one call, so that the page stays responsive.
 const STEPS_PER_CALL: u32 = 2_000;
@@ -25,6 +26,14 @@ pub enum ComparisonTarget {
     Branch(u32),
     /// The same run under the other protocol.
     Protocol,
+}
+
+impl ComparisonTarget {
+    /// Says why a run cannot be compared with this target, if its starting state rules that out.
+    pub(crate) fn refusal(self, session: &Session) -> Option<Notice> {
+        let sets_roles = session.commands().iter().any(|placed| matches!(placed.command, Command::Edit { .. }));
+        (self == Self::Protocol && sets_roles).then_some(Notice::OnlyRaftStartsWithRoles)
+    }
 }
 
 /// The name of a branch, or its default name if it has none.
@@ -67,6 +76,9 @@ impl ComparedRun {
     /// Opens the second run and advances it towards the playhead of `session`. Returns `None` if it cannot be opened.
     #[must_use]
     pub fn new(session: &Session, target: ComparisonTarget) -> Option<Self> {
+        if target.refusal(session).is_some() {
+            return None;
+        }
         let mut compared_run = match target {
             ComparisonTarget::Branch(id) => {
                 let branch = session.beside(id)?;
@@ -181,9 +193,15 @@ impl ComparedRun {
         }
     }
 
-    /// The latest move that has gone differently under the other protocol, up to the moment of `session`.
-    pub(crate) fn latest_deviation(&self, session: &Session) -> Option<Deviation> {
-        self.rerun.as_ref()?.latest_deviation(session.position(), session.playhead_us())
+    /// What repeats the moves under the other protocol. `None` for any other comparison.
+    pub(crate) const fn rerun(&self) -> Option<&Rerun> {
+        self.rerun.as_ref()
+    }
+
+    /// The results of `session` and of this run.
+    pub(crate) fn rows(&self, session: &Session) -> Vec<Row> {
+        let runs = [session, &self.session];
+        self.rerun.as_ref().map_or_else(|| compare(runs), |rerun| rerun.compare(runs))
     }
 
     fn advance_to(&mut self, position: u64, at_us: u64) {

@@ -3,7 +3,8 @@
 
 use super::compared_link::{linked_run, run_value};
 use crate::app::common::view::options::differing_options;
-use crate::moves::{Cell, Deviation, DeviationKind, Peculiarity, Rerun, Row, Subject, compare};
+use crate::app::stage::saved_runs::model::current::RunsMsg;
+use crate::moves::{Difference, Peculiarity, Rerun, Row, failed_request};
 use crate::raft::ReplicaId;
 use crate::scenario::{InputError, Run};
 use crate::session::Session;
@@ -14,38 +15,29 @@ const EVENTS_MAX: u64 = 200_000;
 /// What the other options change in the whole run.
 #[derive(Clone, Copy, Debug)]
 pub enum Outcome {
-    /// The first result that differs. `leader` still leads in the new run, and has won the election before that row.
-    Differs {
-        row: Row,
-        leader: Option<ReplicaId>,
-    },
-    /// The first move that fails. If no result differs, it can also be one that is made in another way.
-    Deviates(Deviation),
+    /// The move at which the runs part, or else the first result that differs. If none does, it is the first move that
+    /// is made in another way.
+    Differs(Difference),
     /// The results are the same, but only one run has rounds of pre-votes.
     SameAfterPreVotes,
     Same,
 }
 
 impl Outcome {
-    fn of(runs: [&Session; 2], deviations: &[Deviation]) -> Self {
-        let rows = compare(runs);
+    fn of(runs: [&Session; 2], rerun: &Rerun) -> Self {
+        let (rows, deviations) = (rerun.compare(runs), rerun.deviations());
+        if let Some(&parting) = deviations.iter().find(|deviation| deviation.is_parting()) {
+            return Self::Differs(Difference::Deviation(parting));
+        }
         let Some(index) = rows.iter().position(Row::differs) else {
             return match (deviations.first(), Peculiarity::between(runs)) {
-                (Some(&deviation), _) => Self::Deviates(deviation),
+                (Some(&deviation), _) => Self::Differs(Difference::Deviation(deviation)),
                 (_, Some((_, Peculiarity::PreVoteRounds))) => Self::SameAfterPreVotes,
                 _ => Self::Same,
             };
         };
-        let failure = deviations.iter().find(|deviation| matches!(deviation.kind, DeviationKind::Failed(_)));
-        if let (Some(&failure), [_, Cell::NotMade | Cell::Refused]) = (failure, rows[index].cells) {
-            return Self::Deviates(failure);
-        }
-        let previous_winner = rows[..index].iter().rev().find_map(|row| match (row.subject, row.cells) {
-            (Subject::Leader(_), [_, Cell::Won { node, .. }]) => Some(node),
-            _ => None,
-        });
-        let leader = runs[1].leader().map(|(node, _)| node).filter(|&node| Some(node) == previous_winner);
-        Self::Differs { row: rows[index], leader }
+        let failure = failed_request(runs[0], rows[index], deviations);
+        Self::Differs(failure.map_or_else(|| Difference::of_result(runs[1], &rows, index), Difference::Deviation))
     }
 }
 
@@ -53,11 +45,13 @@ impl Outcome {
 pub struct OptionChange {
     pub rerun: Rerun,
     pub outcome: Outcome,
+    /// The leader because of which a move has named other nodes, if one has.
+    pub renumbering_leader: Option<ReplicaId>,
     /// The time in the new run at which the original ends. `None` if the original is too long to be repeated whole.
     pub end_us: Option<u64>,
     /// The value of the URL parameter that holds the original. `None` if that is too long for a link.
     pub url_parameter: Option<String>,
-    /// Whether the original has come with a link, so that there is no run to go back to.
+    /// Whether the original has come with a link, as after a reload, so that the page does not hold that run.
     pub is_linked: bool,
 }
 
@@ -74,8 +68,8 @@ impl OptionChange {
         let (end_position, end_us) = (finished_original.position(), finished_original.playhead_us());
         let is_whole = rerun.follow(&mut session, end_position, end_us, &mut { EVENTS_MAX }).is_some();
         let outcome = match rerun.deviations().first() {
-            _ if is_whole => Outcome::of([&finished_original, &session], rerun.deviations()),
-            Some(&deviation) => Outcome::Deviates(deviation),
+            _ if is_whole => Outcome::of([&finished_original, &session], &rerun),
+            Some(&deviation) => Outcome::Differs(Difference::Deviation(deviation)),
             None => Outcome::Same,
         };
         let end_us = is_whole.then(|| session.playhead_us());
@@ -84,7 +78,13 @@ impl OptionChange {
         let mut run = session.run();
         run.plans = rerun.remaining_commands().filter(|plan| plan.command.suits_any_run()).collect();
         let url_parameter = run_value(finished_original.run());
-        Ok((Self { rerun, outcome, end_us, url_parameter, is_linked: false }, run))
+        let renumbering_leader = rerun.renumbering_leader(&finished_original);
+        Ok((Self { rerun, outcome, renumbering_leader, end_us, url_parameter, is_linked: false }, run))
+    }
+
+    /// What *Back to the original run* does.
+    pub fn way_back(&self) -> RunsMsg {
+        if self.is_linked { RunsMsg::OpenText(self.rerun.original().run().to_link()) } else { RunsMsg::Back }
     }
 }
 
@@ -92,6 +92,7 @@ impl OptionChange {
 pub fn open_original(session: &Session, value: &str) -> Option<OptionChange> {
     let mut original = linked_run(value)?;
     original.names.clone_from(&session.base().names);
+    original.title.clone_from(&session.base().title);
     let options = differing_options(&original, session.base());
     if options.is_empty() {
         return None;

@@ -48,7 +48,7 @@ struct OpenRun {
 }
 
 /// Opens or deletes a run.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub enum RunsMsg {
     /// The URL fragment changed; it may be empty.
     Address(String),

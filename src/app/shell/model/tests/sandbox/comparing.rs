@@ -3,10 +3,11 @@
 use super::first_hour::SCENES;
 use super::*;
 use crate::app::common::view::options::RunOption;
+use crate::app::shell::model::tests::tab::BrowserTab;
 use crate::app::stage::run::model::comparison::ComparisonTarget;
 use crate::app::stage::saved_runs::model::current::RunsMsg;
 use crate::milestone::{Milestone, Reached};
-use crate::moves::{Cell, Row, Subject, Trigger, compare, is_forced_timeout, starts_something};
+use crate::moves::{Cell, DeviationKind, Failure, Row, Subject, Trigger, is_forced_timeout, starts_something};
 use crate::raft::RoleKind;
 use crate::seeds::seeds;
 use crate::sim::Command;
@@ -19,7 +20,7 @@ impl Sandbox {
         self.watch();
     }
 
-    fn compared(&self) -> &Session {
+    pub(super) fn compared(&self) -> &Session {
         self.visit.page.compared_run.as_ref().unwrap().session()
     }
 
@@ -27,18 +28,23 @@ impl Sandbox {
         self.visit.page.source().differences().sentence.unwrap_or_default()
     }
 
-    /// The rows of the table, with a star before each that differs.
+    /// The rows of the table that are not folded, with a star before each that differs.
     pub(super) fn table(&self) -> Vec<String> {
         let rows = self.visit.page.source().differences().table.into_iter().flat_map(|table| table.rows);
-        rows.map(|row| format!("{}{}: {}", if row.differs { "* " } else { "" }, row.subject, row.cells.join(" | ")))
+        rows.filter(|row| !row.is_folded)
+            .map(|row| format!("{}{}: {}", if row.differs { "* " } else { "" }, row.subject, row.cells.join(" | ")))
             .collect()
     }
 
-    fn rows(&self) -> Vec<Row> {
-        compare([self.session(), self.compared()])
+    pub(super) fn has_parted(&self) -> bool {
+        self.differences().starts_with("The runs part at")
     }
 
-    fn step_until_leader(&mut self) {
+    pub(super) fn rows(&self) -> Vec<Row> {
+        self.visit.page.compared_run.as_ref().unwrap().rows(self.session())
+    }
+
+    pub(super) fn step_until_leader(&mut self) {
         while self.session().leader().is_none() {
             self.click("Step");
         }
@@ -137,9 +143,10 @@ fn check_all_reruns(sandbox: &mut Sandbox, case: &str) {
     for row in &rows {
         runs.into_iter().zip(row.cells).for_each(|(session, cell)| check_cell(session, row.subject, cell, case));
     }
-    assert!(has_same_results(runs[0], runs[1]) || rows.iter().any(Row::differs), "{case}: {rows:?}");
-    let has_failure = sandbox.visit.page.compared_run.as_ref().unwrap().latest_deviation(&original).is_some();
-    assert!(move_count(runs[0]) == move_count(runs[1]) || has_failure, "{case}");
+    let is_told = rows.iter().any(Row::differs) || sandbox.has_parted();
+    assert!(has_same_results(runs[0], runs[1]) || is_told, "{case}: {rows:?}");
+    let deviations = sandbox.visit.page.compared_run.as_ref().unwrap().rerun().unwrap().deviations();
+    assert!(move_count(runs[0]) == move_count(runs[1]) || !deviations.is_empty(), "{case}");
     sandbox.visit.send(Effect::Branches(BranchMsg::Compare(None)));
     for &option in RunOption::all_of(original.base().protocol.family()).iter().filter(|_| original.length() > 0) {
         sandbox.toggle(option);
@@ -242,11 +249,12 @@ fn runs_with_the_same_results_have_headlines_about_the_same_one() {
 }
 
 #[test]
-fn a_long_run_shows_the_first_row_that_differs_and_the_latest() {
+fn a_long_table_folds_all_rows_but_those_that_differ_and_the_latest() {
     let mut sandbox = Sandbox::elected(Family::Classic);
     sandbox.click("Write, Deliver all, Force timeout, 4, Deliver all, Write, Deliver all, Write, Deliver all");
     sandbox.compare(ComparisonTarget::Protocol);
     assert_eq!(sandbox.table(), ["* Next leader: node 4, forced | not yet", "x = 3: committed | committed"]);
+    assert_eq!(sandbox.visit.page.source().differences().table.unwrap().rows.len(), 5);
 }
 
 #[test]
@@ -332,13 +340,23 @@ fn a_refused_pre_vote_is_the_result_while_the_leader_can_be_reached() {
 #[test]
 fn a_request_never_crosses_a_wall_to_reach_a_leader() {
     let mut sandbox = Sandbox::elected(Family::Classic);
-    sandbox.click("Force timeout, 4, Deliver all, Partition, 4, Split, Write");
+    sandbox.click("Partition, 1, Split, Force timeout, 4, Deliver all");
+    // By then, the old leader has resigned in KRaft.
+    while sandbox.session().playhead_us() < 6_000_000 {
+        sandbox.click("Step");
+    }
+    sandbox.click("Write, 1");
     sandbox.compare(ComparisonTarget::Protocol);
     let is_write = |action| matches!(action, Command::Append { .. });
     assert!(!sandbox.compared().commands().iter().any(|action| is_write(action.command)));
-    assert!(sandbox.differences().ends_with("to node 4” fails, because the only leader is out of reach."));
+    let last_deviation = |sandbox: &Sandbox| {
+        let rerun = sandbox.visit.page.compared_run.as_ref().unwrap().rerun().unwrap();
+        rerun.past_deviations(sandbox.session()).last().unwrap().kind
+    };
+    assert_eq!(last_deviation(&sandbox), DeviationKind::Failed(Failure::LeaderOutOfReach));
+    assert_eq!(sandbox.table().last().unwrap(), "* x = 1: still waiting | not requested");
     sandbox.go_to(sandbox.session().position() - 1);
-    assert!(!sandbox.differences().contains("fails"));
+    assert_eq!(last_deviation(&sandbox), DeviationKind::VotersWaited(ReplicaId(3)));
 }
 
 #[test]
@@ -425,4 +443,43 @@ fn two_branches_agree_until_they_part_at_the_same_instant() {
         sandbox.go_to(position);
         assert_eq!(sandbox.compared().digests(), sandbox.session().digests());
     }
+}
+
+#[test]
+fn a_long_table_keeps_a_write_that_both_runs_have_lost() {
+    let mut sandbox = Sandbox::committed(Family::Classic);
+    sandbox.click(
+        "Partition, 1, Split, Write, Force timeout, 2, Deliver all, Write, 2, Deliver all, Write, 2, Deliver all",
+    );
+    sandbox.compare(ComparisonTarget::Protocol);
+    assert!(sandbox.table().contains(&"x = 2: will be lost | will be lost".to_owned()), "{:?}", sandbox.table());
+}
+
+#[test]
+fn pre_votes_are_not_blamed_for_another_winner() {
+    let mut differing_count = 0;
+    for seed in seeds(100) {
+        let mut sandbox = Sandbox::linked(&Run::newcomer().at_start(seed));
+        sandbox.step_until_leader();
+        sandbox.compare(ComparisonTarget::Protocol);
+        sandbox.perform(Command::Crash { replica: leaders(sandbox.session())[0], keep_unflushed: false });
+        sandbox.step_until_leader();
+        let has_other_winner = winners(sandbox.session()) != winners(sandbox.compared());
+        assert_eq!(sandbox.differences().contains("pre-votes"), !has_other_winner, "seed {seed}");
+        differing_count += u32::from(has_other_winner);
+    }
+    assert!(differing_count > 0);
+}
+
+#[test]
+fn after_a_reload_the_way_back_opens_the_saved_original() {
+    let mut sandbox = Sandbox::committed(Family::Classic);
+    sandbox.click("Crash, 3");
+    let original_id = sandbox.visit.page.runs.id().unwrap().to_owned();
+    sandbox.toggle(RunOption::PreVote);
+    let mut tab = BrowserTab::with(sandbox.visit.browser.copy(), &sandbox.sharing().route.to_url(""));
+    tab.reload();
+    let way_back = tab.page().toolbar.option_change.as_ref().unwrap().way_back();
+    tab.send(Effect::Runs(way_back));
+    assert_eq!(tab.page().runs.id(), Some(original_id.as_str()));
 }

@@ -3,6 +3,7 @@
 mod clients;
 mod comparing;
 mod every_action;
+mod fair_faults;
 mod first_hour;
 mod kraft_election;
 mod next_leader;

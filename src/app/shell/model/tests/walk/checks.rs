@@ -4,10 +4,11 @@
 use super::super::Visit;
 use super::super::questions::SEE_WHAT_HAPPENS;
 use super::super::tab::BrowserTab;
-use super::observation::{Observation, Picture, Shown, Work};
+use super::observation::{Comparison, Observation, Picture, Shown, Work};
 use super::offers::{Group, PRIVATE_WORD, is_on_stage, note_of};
 use super::visitor::{Entry, Press, Visitor};
 use crate::app::panels::share::model::run_files::RunFile;
+use crate::app::panels::why::model::WhyMsg;
 use crate::app::places::lessons::model::message::ListMsg;
 use crate::app::shell::model::app::AppMsg;
 use crate::app::shell::model::message::PageMsg;
@@ -16,7 +17,7 @@ use crate::app::shell::model::slide::Slide;
 use crate::app::stage::narration::model::{answered_results, narrate};
 use crate::app::stage::playback::model::player::{Pace, PlaybackMsg};
 use crate::app::stage::run::model::branch_message::BranchMsg;
-use crate::app::stage::run::model::comparison::branch_name;
+use crate::app::stage::run::model::comparison::{ComparedRun, ComparisonTarget, branch_name};
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::view_state::Overlay;
 use crate::app::stage::saved_runs::model::current::RunsMsg;
@@ -61,6 +62,10 @@ pub const CHECKS: &[Check] = named![
     a_run_shares_only_its_own_note,
     a_note_appears_only_at_its_moment,
     a_reader_gets_the_answer_that_share_showed,
+    a_comparison_survives_why_undo_and_a_reload,
+    a_comparison_is_in_its_link,
+    a_comparison_has_the_moves_on_screen,
+    the_original_run_can_be_opened,
     nothing_of_a_log_leaves_the_tab,
 ];
 
@@ -356,6 +361,49 @@ fn a_reader_gets_the_answer_that_share_showed(step: &Step<'_>) -> Verdict {
         }
     };
     require_equal(&(answers.preview.headline, answers.preview.explanation), &shown)
+}
+
+fn a_comparison_survives_why_undo_and_a_reload(step: &Step<'_>) -> Verdict {
+    let Step { before, after, .. } = step;
+    let is_reload =
+        matches!(step.press, Press::Reload) && step.visitor.is_undisturbed && step.tab().address().contains("compare=");
+    let is_why = matches!(step.press.message(), Some(AppMsg::Page(PageMsg::Why(WhyMsg::Open))));
+    // The sentence on a changed option ends with the next edit.
+    let is_undo = step.is_undo_or_redo() && before.comparison != Some(Comparison::Original);
+    if before.comparison.is_some() && (is_reload || is_why || is_undo) {
+        require_equal(&before.comparison, &after.comparison)?;
+    }
+    Ok(())
+}
+
+fn a_comparison_is_in_its_link(step: &Step<'_>) -> Verdict {
+    let page = step.visitor.page();
+    let Some(sharing) = step.after.comparison.as_ref().and_then(|_| page.sharing()) else { return Ok(()) };
+    // A link that opens at a distant note shows that moment instead.
+    if sharing.distant_note.is_some() || !sharing.route.to_url("").contains("compare=") && sharing.omission.is_some() {
+        return Ok(());
+    }
+    let reader = BrowserTab::open(&sharing.route.to_url(""));
+    require_equal(&step.after.comparison, &Comparison::of(reader.page()))?;
+    require(reader.page().compared_run.is_none() || reader.page().explanation().is_none(), || "Why? hides it".into())
+}
+
+fn a_comparison_has_the_moves_on_screen(step: &Step<'_>) -> Verdict {
+    let compared_run = step.visitor.page().compared_run.as_ref().filter(|shown| !shown.is_behind());
+    let is_protocol = step.after.comparison == Some(Comparison::Protocol);
+    let Some((shown, session)) = compared_run.filter(|_| is_protocol).zip(step.session()) else { return Ok(()) };
+    let fresh = ComparedRun::new(session, ComparisonTarget::Protocol).filter(|fresh| !fresh.is_behind());
+    fresh.map_or(Ok(()), |fresh| require_equal(&fresh.rows(session), &shown.rows(session)))
+}
+
+fn the_original_run_can_be_opened(step: &Step<'_>) -> Verdict {
+    let page = step.visitor.page();
+    let change = page.toolbar.option_change.as_ref().filter(|_| step.after.comparison == Some(Comparison::Original));
+    let Some(change) = change else { return Ok(()) };
+    let mut copy = Visit { page: page.clone(), browser: step.tab().storage.copy() };
+    copy.send(Effect::Runs(change.way_back()));
+    let outline = |session: &Session| (session.base().protocol.clone(), session.commands().to_vec());
+    require_equal(&outline(change.rerun.original()), &outline(copy.session()))
 }
 
 fn nothing_of_a_log_leaves_the_tab(step: &Step<'_>) -> Verdict {

@@ -3,6 +3,7 @@
 use super::super::tab::BrowserTab;
 use crate::app::shell::model::page::Page;
 use crate::app::stage::cluster::view::scene::scene;
+use crate::app::stage::run::model::comparison::ComparisonTarget;
 use crate::app::stage::saved_runs::model::store;
 use crate::scenario::Run;
 use crate::session::{AuthorNote, NoteAnchor, SavedBranch, Session};
@@ -106,7 +107,31 @@ impl Picture {
     }
 }
 
+/// The second run of a comparison.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Comparison {
+    Protocol,
+    Branch,
+    /// The run before an option was changed.
+    Original,
+}
+
+impl Comparison {
+    /// `None` if the page shows no comparison, or that of a lesson.
+    pub fn of(page: &Page) -> Option<Self> {
+        Shown::of(page)?;
+        match &page.compared_run {
+            Some(compared_run) => Some(match compared_run.target()? {
+                ComparisonTarget::Protocol => Self::Protocol,
+                ComparisonTarget::Branch(_) => Self::Branch,
+            }),
+            None => page.toolbar.option_change.as_ref().map(|_| Self::Original),
+        }
+    }
+}
+
 pub struct Observation {
+    pub comparison: Option<Comparison>,
     /// It changes whenever another run takes the stage.
     pub run_identity: (usize, usize, u64),
     pub work: Option<Work>,
@@ -149,6 +174,7 @@ impl Observation {
             store::list(&tab.storage).into_iter().map(|run| (run.id.clone(), saved_work(&run.id))).collect();
         Self {
             run_identity: (tab_switch_count, tab.load_count, page.runs.generation().0),
+            comparison: Comparison::of(page),
             work: page.runs.session().map(Work::of),
             picture: page.runs.session().map(Picture::of),
             shown: Shown::of(page),

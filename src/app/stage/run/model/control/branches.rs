@@ -49,6 +49,7 @@ impl RunControl<'_> {
             }
             BranchMsg::Compare(target) => {
                 *self.compared_run = target.and_then(|target| ComparedRun::new(session, target));
+                *self.notice = target.and_then(|target| target.refusal(session));
                 // An open panel would cover the second run.
                 if self.compared_run.is_some() {
                     self.view_state.close();

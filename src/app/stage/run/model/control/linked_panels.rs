@@ -85,7 +85,10 @@ impl RunControl<'_> {
         }
         *self.compared_run = target.and_then(|target| ComparedRun::new(session, target));
         if self.compared_run.is_none() {
-            self.notice.get_or_insert(Notice::Failed(Failure::IgnoredParameters(COMPARE.to_owned())));
+            let refusal = target.and_then(|target| target.refusal(session));
+            self.notice.get_or_insert(
+                refusal.unwrap_or_else(|| Notice::Failed(Failure::IgnoredParameters(COMPARE.to_owned()))),
+            );
         }
     }
 

@@ -85,7 +85,8 @@ fn requests_at_leader(sim: &Sim, leader: ReplicaId) -> Vec<(Request, Wait)> {
         writes.map(|write| (Request::Write(write), commit_wait(write.offset, write.entry))).collect();
     if let Some((configuration, old_voters)) = uncommitted_change(sim, leader) {
         requests.push((Request::Membership { old_voters }, commit_wait(configuration.offset, configuration.entry)));
-    } else if replica.has_deferred_change() {
+    } else if replica.has_deferred_change() && replica.transfer_target().is_none() {
+        // During a transfer, the change waits for that instead, and is abandoned if it succeeds.
         requests.push((Request::Membership { old_voters: replica.votes().voters.all() }, Wait::OwnTermCommit));
     } else if !replica.joining_nodes().is_empty() {
         let old_voters = replica.votes().voters.all();

@@ -82,7 +82,8 @@ fn entries_that_a_real_log_shows_as_committed_stay_committed() {
                 Remark::Renumbered(first_index) => Some(first_index - 1),
                 _ => None,
             });
-            let committed = skipped.unwrap_or(0) + session.sim().committed_log().end_offset();
+            let commit_indexes = session.base().starts.iter().filter_map(|start| start.high_watermark);
+            let committed = skipped.unwrap_or(0) + commit_indexes.max().unwrap_or(0);
             assert!(committed >= shown, "{name} at {}: {committed} of {shown}, {remarks:?}", replay.position());
             committed_count += usize::from(shown > 0);
         });

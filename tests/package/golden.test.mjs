@@ -25,6 +25,13 @@ const HEALTH_CHECKS = [
 /** Since 2.0, a scenario with only settings is a new run, and gets the current behaviour. */
 const NEW_RUN = "default scenario.behaviour was 1, is 3";
 
+/** Since 2.1, a Raft trial has the no-op on demand, which its link names. It must still give the same run. */
+function isSameTrial(difference) {
+  const links = /^experiment .*\.trial was "(.*)", is "(.*)"$/.exec(difference)?.slice(1);
+  const [recordedDigest, digest] = links?.map((link) => Simulation.fromLink(link).digest().run) ?? [];
+  return links !== undefined && recordedDigest === digest;
+}
+
 /** Other results that a later release changed on purpose. */
 const KNOWN_DIFFERENCES = {
   "package-1.0.jsonl": [
@@ -72,7 +79,7 @@ const files = recordings("package-");
 for (const file of files) {
   test(`results match ${file}`, () => {
     const found = readRecording(file).flatMap(([name, recorded]) => differences(recorded, actual[name], name));
-    assert.deepEqual(found.filter((difference) => difference !== NEW_RUN), KNOWN_DIFFERENCES[file] ?? []);
+    assert.deepEqual(found.filter((difference) => difference !== NEW_RUN && !isSameTrial(difference)), KNOWN_DIFFERENCES[file] ?? []);
   });
 }
 

@@ -2,17 +2,17 @@
 //! page shows their results, and gives no verdict.
 
 use crate::app::common::view::options::differing_options;
-use crate::app::stage::narration::view::deviations::{describe_difference, describe_renumbering};
+use crate::app::stage::narration::view::deviations::describe_difference;
 use crate::app::stage::narration::view::results::{ResultTable, result_table};
 use crate::app::stage::run::model::comparison::ComparedRun;
 use crate::app::stage::run::model::context::RunContext;
 use crate::app::stage::run::model::option_change::{OptionChange, Outcome};
 use crate::app::stage::steps::view::move_names::series_name;
-use crate::label;
 use crate::moves::{Cell, Difference, Rerun, Row, series_at};
 use crate::report::narration::headline::{headline, headlines_on_one_subject};
-use crate::report::wording;
+use crate::report::wording::{self, language};
 use crate::session::Session;
+use crate::{label, tr};
 
 /// What the page says about two runs.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -61,8 +61,12 @@ fn join(sentences: [Option<String>; 2]) -> Option<String> {
 fn protocol_sentence(runs: [&Session; 2], rerun: &Rerun, rows: &[Row]) -> Option<String> {
     let [session, repeated] = runs;
     let openings = runs.map(|run| label!("repeat-in-protocol", protocol = wording::words(run).protocol));
-    let renumbering =
-        rerun.renumbering_leader(session).map(|leader| describe_renumbering(repeated, openings[1].clone(), leader));
+    let renumbering = rerun.renumbering_leader(session).map(|leader| {
+        wording::plain(
+            repeated,
+            &tr!("repeat-renumbered", opening = openings[1].clone(), node = language().who(leader)),
+        )
+    });
     let difference = Difference::between(runs, rows, rerun.past_deviations(session));
     join([difference.map(|difference| describe_difference(runs, openings, difference)), renumbering])
 }
@@ -93,7 +97,9 @@ fn of_option_change(repeated: &Session, change: &OptionChange) -> Option<String>
     };
     // Beyond the end of the original, there is nothing to compare with.
     let is_compared = change.end_us.is_some_and(|end_us| repeated.playhead_us() <= end_us);
-    let renumbering = change.renumbering_leader.map(|leader| describe_renumbering(repeated, opening.clone(), leader));
+    let renumbering = change
+        .renumbering_leader
+        .map(|leader| wording::plain(repeated, &tr!("repeat-followed-leader", node = language().who(leader))));
     let outcome = match change.outcome {
         Outcome::Differs(difference) => {
             Some(describe_difference([original, repeated], [String::new(), opening], difference))

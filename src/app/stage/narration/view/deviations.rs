@@ -107,8 +107,3 @@ pub fn describe_difference(runs: [&Session; 2], openings: [String; 2], differenc
         }
     }
 }
-
-/// Says why a move has named other nodes in the repeated run.
-pub fn describe_renumbering(repeated: &Session, opening: String, leader: ReplicaId) -> String {
-    wording::plain(repeated, &tr!("repeat-renumbered", opening = opening, node = node_name(leader)))
-}

@@ -116,7 +116,7 @@ fn leader_clause([original, repeated]: [Cell; 2], previous_leader: Option<Replic
 /// Says what has become of a row's subject in the second run, as a clause. `leader` is the node that leads there at the
 /// end, if it has won the last election before this row.
 pub fn repeated_result(repeated: &Session, row: Row, leader: Option<ReplicaId>) -> Sentence {
-    let [_, cell] = row.cells;
+    let [original_cell, cell] = row.cells;
     let request = match row.subject {
         Subject::Leader(_) => return leader_clause(row.cells, leader),
         Subject::Violation => {
@@ -134,6 +134,9 @@ pub fn repeated_result(repeated: &Session, row: Row, leader: Option<ReplicaId>) 
         }
     };
     match cell {
+        Cell::Committed { count: 1 } if matches!(original_cell, Cell::Committed { .. }) => {
+            tr!("repeat-committed-once", request = request)
+        }
         Cell::Committed { count } => tr!("repeat-committed", request = request, count = count),
         Cell::Answered { key, value } => tr!("repeat-read-returns", result = read_result(key, value)),
         Cell::Doomed | Cell::Lost => tr!("repeat-lost", request = request),

@@ -711,6 +711,7 @@ parting-unlike-leader = the leader was { $node }, which had other faults than th
 parting-other-voters = the cluster had other voters
 parting-other-nodes = other nodes were running
 repeat-renumbered = { $opening }, the leader was { $node }.
+repeat-renumbered-there = The leader there was { $node }.
 repeat-followed-leader = Your moves followed the leader, which was { $node }.
 repeat-committed-once = { $request } is committed only once
 repeat-other-winners = Each run has its own timers, so another node can win.
@@ -719,6 +720,7 @@ result-folded = { $count } more { $count ->
         [one] result
        *[other] results
     }
+result-fold = Show fewer results
 cell-forgotten = no longer known
 comparison-title = { $first } and { $second }
 comparison-branches-part = The branches part at “{ $name }”.

@@ -61,13 +61,20 @@ fn join(sentences: [Option<String>; 2]) -> Option<String> {
 fn protocol_sentence(runs: [&Session; 2], rerun: &Rerun, rows: &[Row]) -> Option<String> {
     let [session, repeated] = runs;
     let openings = runs.map(|run| label!("repeat-in-protocol", protocol = wording::words(run).protocol));
-    let renumbering = rerun.renumbering_leader(session).map(|leader| {
-        wording::plain(
-            repeated,
-            &tr!("repeat-renumbered", opening = openings[1].clone(), node = language().who(leader)),
-        )
-    });
     let difference = Difference::between(runs, rows, rerun.past_deviations(session));
+    let renumbering = rerun.renumbering_leader(session).and_then(|leader| {
+        let node = language().who(leader);
+        let sentence = match difference {
+            // The reason for parting may name a later leader.
+            Some(Difference::Deviation(deviation)) if deviation.is_parting() => return None,
+            None | Some(Difference::Winners | Difference::Peculiarity(0, _)) => {
+                tr!("repeat-renumbered", opening = openings[1].clone(), node = node)
+            }
+            // The first sentence has named the protocol.
+            Some(_) => tr!("repeat-renumbered-there", node = node),
+        };
+        Some(wording::plain(repeated, &sentence))
+    });
     join([difference.map(|difference| describe_difference(runs, openings, difference)), renumbering])
 }
 

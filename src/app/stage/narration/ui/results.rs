@@ -51,7 +51,11 @@ pub fn ResultTableView(ResultTableProps { table }: &ResultTableProps) -> Html {
                                 expanded={*is_unfolded}
                                 onclick={on_toggle}
                             >
-                                { label!("result-folded", count = folded_count) }
+                                if *is_unfolded {
+                                    { label!("result-fold") }
+                                } else {
+                                    { label!("result-folded", count = folded_count) }
+                                }
                             </Button>
                         </td>
                     </tr>

@@ -162,12 +162,13 @@ fn each_fault_has_the_same_effect_on_both_leaders_unless_the_runs_have_parted() 
 #[test]
 fn a_crash_and_a_restart_find_the_leader_of_the_other_run() {
     let (mut sandbox, leader) = Sandbox::with_different_leaders();
-    let sentence = format!("In KRaft, the leader was node {leader}.");
+    let sentence = format!(" was node {leader}.");
     sandbox.click("Write, Deliver all");
     assert!(!sandbox.differences().contains(&sentence));
     sandbox.click("Crash, 2");
     assert!(sandbox.compared().sim().replica(leader).is_none() && sandbox.compared().leader().is_none());
     assert!(sandbox.differences().ends_with(&sentence), "{}", sandbox.differences());
+    assert_eq!(sandbox.differences().matches("In KRaft").count(), 1);
     sandbox.click("Restart, 2, Cancel");
     assert!(sandbox.compared().sim().replica(leader).is_some());
 }

@@ -667,6 +667,7 @@ repeat-committed = { $request } is { $count ->
        *[other] committed { $count } times
     }
 repeat-waiting = { $request } is still waiting
+repeat-doomed = { $request } will be lost
 repeat-lost = { $request } is lost
 repeat-not-accepted = { $request } is not accepted
 repeat-read-returns = the read returns { $result }
@@ -712,6 +713,7 @@ parting-other-voters = the cluster had other voters
 parting-other-nodes = other nodes were running
 repeat-renumbered = { $opening }, the leader was { $node }.
 repeat-renumbered-there = The leader there was { $node }.
+repeat-renumbered-earlier = Your moves followed each run’s own leader.
 repeat-followed-leader = Your moves followed the leader, which was { $node }.
 repeat-committed-once = { $request } is committed only once
 repeat-other-winners = Each run has its own timers, so another node can win.

@@ -633,6 +633,7 @@ repeat-committed = { $request } { $count ->
        *[other] 提交了 { $count } 次
     }
 repeat-waiting = { $request } 仍在等待
+repeat-doomed = { $request } 将会丢失
 repeat-lost = { $request } 丢失了
 repeat-not-accepted = { $request } 没有被接受
 repeat-read-returns = 读取返回 { $result }
@@ -674,6 +675,7 @@ parting-other-voters = 当时集群的投票者不同
 parting-other-nodes = 当时正在运行的节点不同
 repeat-renumbered = { $opening }，当时的领导者是{ $node }。
 repeat-renumbered-there = 那一侧当时的领导者是{ $node }。
+repeat-renumbered-earlier = 你的操作分别跟随了两侧各自的领导者。
 repeat-followed-leader = 你的操作跟随了当时的领导者，即{ $node }。
 repeat-committed-once = { $request } 只提交了一次
 repeat-other-winners = 每次运行的计时器各不相同，所以当选的可能是别的节点。

@@ -15,7 +15,7 @@ use crate::text::{Phrases, Sentence};
 use crate::tr;
 
 /// The nodes that have won an election so far, the latest first.
-fn winners(session: &Session) -> impl Iterator<Item = ReplicaId> {
+pub(crate) fn winners(session: &Session) -> impl Iterator<Item = ReplicaId> {
     let marks = session.past_marks().iter().rev();
     marks.filter(|mark| matches!(mark.kind, MarkKind::Became { role: RoleKind::Leader, .. })).map(|mark| mark.replica)
 }

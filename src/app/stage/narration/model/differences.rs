@@ -10,6 +10,7 @@ use crate::app::stage::run::model::option_change::{OptionChange, Outcome};
 use crate::app::stage::steps::view::move_names::series_name;
 use crate::moves::{Cell, Difference, Rerun, Row, series_at};
 use crate::report::narration::headline::{headline, headlines_on_one_subject};
+use crate::report::narration::leadership::winners;
 use crate::report::wording::{self, language};
 use crate::session::Session;
 use crate::{label, tr};
@@ -67,6 +68,7 @@ fn protocol_sentence(runs: [&Session; 2], rerun: &Rerun, rows: &[Row]) -> Option
         let sentence = match difference {
             // The reason for parting may name a later leader.
             Some(Difference::Deviation(deviation)) if deviation.is_parting() => return None,
+            _ if winners(repeated).next() != Some(leader) => tr!("repeat-renumbered-earlier"),
             None | Some(Difference::Winners | Difference::Peculiarity(0, _)) => {
                 tr!("repeat-renumbered", opening = openings[1].clone(), node = node)
             }

@@ -139,7 +139,8 @@ pub fn repeated_result(repeated: &Session, row: Row, leader: Option<ReplicaId>) 
         }
         Cell::Committed { count } => tr!("repeat-committed", request = request, count = count),
         Cell::Answered { key, value } => tr!("repeat-read-returns", result = read_result(key, value)),
-        Cell::Doomed | Cell::Lost => tr!("repeat-lost", request = request),
+        Cell::Doomed => tr!("repeat-doomed", request = request),
+        Cell::Lost => tr!("repeat-lost", request = request),
         Cell::Refused | Cell::NotMade => tr!("repeat-not-accepted", request = request),
         _ => tr!("repeat-waiting", request = request),
     }

@@ -174,6 +174,14 @@ fn a_crash_and_a_restart_find_the_leader_of_the_other_run() {
 }
 
 #[test]
+fn the_other_leader_is_no_longer_named_once_it_has_a_successor() {
+    let (mut sandbox, _) = Sandbox::with_different_leaders();
+    sandbox.click("Crash, 2");
+    sandbox.step_until_leader();
+    assert!(sandbox.differences().ends_with("Your moves followed each run’s own leader."), "{}", sandbox.differences());
+}
+
+#[test]
 fn a_changed_option_also_crashes_its_own_leader() {
     let (mut sandbox, _) = Sandbox::with_different_leaders();
     sandbox.click("Crash, 2");

@@ -65,7 +65,7 @@ answer-can-win = This node can win with the { $count ->
     } of { $nodes }.
 answer-can-win-after = This node can win after a timeout on { $after }, with the votes of { $nodes }.
 answer-timer-suppressed = But it does not time out while it hears from { $leader }, which cannot commit.
-answer-timer-cancelled = This node’s timer task was cancelled, so it cannot start an election until the timer is set again.
+answer-timer-cancelled = This node’s timer task was cancelled, so it starts an election only if something else wakes it after its timeout.
 answer-loyal-voters = { $nodes } will keep waiting for the previous leader and reject every pre-vote.
 answer-stale-leader = This leader is stale: { $leader } leads { $term }. It will step down when it finds out.
 answer-deposed-leader = This leader is deposed and cannot commit a new { $entry_word }: { $nodes } { $count ->

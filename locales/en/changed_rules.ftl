@@ -24,11 +24,10 @@ answer-too-slow--quorum = A round trip to an election quorum takes at least { $t
 violated-high-watermark-on-majority--quorum = A leader committed data that was not stored on a commit quorum of the voters.
 headline-replicated--quorum = { $write } has reached a commit quorum.
 headline-older-on-majority--quorum = { $write } is on a commit quorum, but is not committed.
-headline-leader-cut-off--quorum = { $node } still leads, but cannot reach a commit quorum.
 because-no-quorum--quorum = It had not heard from a quorum.
 because-read-awaits-confirmation--quorum = A commit quorum must first confirm that { $node } is still the leader.
-because-lacks-majority--quorum = { $node } cannot reach a commit quorum.
-because-lacks-entry-and-majority--quorum = { $node } must first commit an entry from its own term, but cannot reach a commit quorum.
+lack-unreached-majority--quorum = cannot reach a commit quorum
+lack-unheard-majority--quorum = does not hear back from a commit quorum
 because-read-unconfirmed--quorum = { $node } cannot reach a commit quorum to confirm that it is still the leader.
 because-read-confirmed--quorum = It first had a commit quorum confirm that it is still the leader.
 headline-read-confirmed--quorum = A commit quorum has confirmed that { $leader } still leads.
@@ -48,7 +47,7 @@ stall-disconnected--quorum = no voter has a two-way connection to a quorum
 election-all-cut-off--quorum = they cannot reach an election quorum
 election-cut-off--quorum = it cannot reach an election quorum
 stall-isolated-leader--quorum = { $node } is still the leader but cannot exchange messages with a commit quorum
-stall-no-successor--quorum = { $node } cannot reach a commit quorum, and no new leader has been elected yet
+stall-no-successor--quorum = { $node } is isolated from a commit quorum, and no new leader has been elected yet
 stall-outdated-log--quorum = { $node } can reach an election quorum, but { $nodes } { $count ->
         [one] has a more up-to-date log
        *[other] have more up-to-date logs

@@ -135,7 +135,7 @@ headline-elected = { $node } is the leader.
 headline-new-leader = { $node } is the new leader.
 headline-several-leaders = { $nodes } are leaders at the same time.
 headline-leader-paused = { $node }, the leader, is paused.
-headline-leader-cut-off = { $node } still leads, but cannot reach a majority.
+headline-leader-cut-off = { $node } still leads, but { $lack }.
 headline-resigned = { $node } resigned.
 headline-stepped-down = { $node } stepped down.
 headline-forgotten = { $node }’s log has lost { $writes }.
@@ -196,6 +196,7 @@ headline-snapshot-taken = { $nodes } { $count ->
     } taken a snapshot.
 headline-snapshot-sent = { $leader } sends its snapshot to { $node }.
 headline-snapshot-fetched = { $node } fetches a snapshot from { $leader }.
+headline-snapshot-lost = The snapshot for { $node } was lost.
 headline-snapshot-installed = { $node } has installed the leader’s snapshot.
 headline-caught-up-by-snapshot = { $node } has caught up by installing a snapshot.
 headline-caught-up = { $nodes } { $count ->
@@ -263,6 +264,7 @@ because-too-few-copies = It cannot commit until { $need } { $need ->
         [one] has
        *[other] have
     } it.
+because-copies-blocked = It needs { $need }, but { $node } { $lack }.
 because-joint-copies = It cannot commit until it reaches { $shortfall }.
 because-rival-write = { $nodes } { $count ->
         [one] has
@@ -295,6 +297,7 @@ because-read-awaits-index = { $node } must first hear from the leader how much i
 because-read-awaits-commit = { $node } must first commit an entry from its own term.
 because-read-awaits-confirmation = A majority must first confirm that { $node } is still the leader.
 because-read-unconfirmed = { $node } cannot reach a majority to confirm that it is still the leader.
+because-read-unheard = { $node } { $lack }, so it cannot confirm that it is still the leader.
 because-read-awaits-apply = { $node } must first apply the committed entries.
 because-read-awaits-entry = It goes through the log, so { $node } must first commit its entry.
 because-read-confirmed = It first had a majority confirm that it is still the leader.
@@ -304,22 +307,28 @@ because-own-state = It did not ask any other node.
 because-joint = A decision needs { $old_need } of the { $old_count } old voters, and { $new_need } of the { $new_count } new ones.
 because-change-in-effect = The leader already uses the new configuration, but has not committed it.
 because-out-of-reach = { $node } cannot reach { $nodes }.
+because-nodes-unheard = { $node } does not hear back from { $nodes }.
 because-leader-out-of-reach = { $node } has asked the leader how much is committed, but cannot reach it.
-because-lacks-entry-and-majority = { $node } must first commit an entry from its own term, but cannot reach a majority.
+because-leader-unheard = { $node } has asked the leader how much is committed, but the answer cannot get back.
+because-lacks-entry-and-majority = { $node } must first commit an entry from its own term, but { $lack }.
 because-paused = { $node } is paused.
 because-message-held = The { $rpc } message is held.
 because-message-lost = The { $rpc } message was lost, and nobody will send it again.
 because-awaits-response = { $node } must first hear from { $nodes }.
 because-must-catch-up = { $nodes } must first catch up with the leader’s log.
 because-refuses-writes = Meanwhile, it refuses writes.
-because-lacks-new-voters = { $node } cannot reach a majority of the new voters.
-because-lacks-majority = { $node } cannot reach a majority.
+because-lacks-majority = { $node } { $lack }.
+lack-unreached-majority = cannot reach a majority
+lack-unheard-majority = does not hear back from a majority
+lack-unreached-new-voters = { $node } cannot reach a majority of the new voters
+lack-unheard-new-voters = { $node } does not hear back from a majority of the new voters
 because-awaits-acknowledgements = A majority must first acknowledge the new configuration.
 because-change-committed = The change is committed, and a majority is { $need } of { $count } { $count ->
         [one] voter
        *[other] voters
     }.
 because-discarded = { $leader } has discarded the { $entries_word } that { $node } needs.
+because-snapshot-lost = That node is still behind, so the leader must send it again.
 because-snapshot-covers = The snapshot covers everything up to { $entry }.
 because-snapshot-replaces = The snapshot replaces the log up to { $entry }.
 because-not-leader = It is not the leader.
@@ -439,7 +448,6 @@ stall-lost-disks = { $nodes } lost { $count ->
        *[other] their disks
     }, which leaves too few nodes that can vote
 stall-partitioned = no side of the partition can form a majority
-stall-lacks-new-voters = { $node } cannot reach a majority of the new voters
 stall-disconnected = no voter has a two-way connection to a majority
 stall-isolated-leader = { $node } is still the leader but cannot exchange messages with a majority
 stall-no-successor = { $node } is isolated from the majority, which has not elected a new leader yet
@@ -468,7 +476,7 @@ stall-cancelled-timer = a timer task on { $nodes } was cancelled
 stall-older-entries = the uncommitted entries are from earlier terms and must wait for one from the current term
 stall-unrepaired = { $nodes } lost acknowledged entries, which the leader does not resend under this run’s older rules
 stall-redirected = { $node } keeps redirecting client { $client } to { $to }, which is not the leader
-stall-client = client { $client } cannot reach the leader
+stall-client = client { $client } cannot exchange messages with the leader
 
 stall-restart = Restart { $nodes }.
 stall-restart-some = Restart { $count ->
@@ -506,6 +514,7 @@ reason-paused = This node is paused. Incoming messages are queued.
 reason-leads-alone = This node leads a cluster with only one voter.
 reason-leads = This leader can contact a majority of the { $voters } voters.
 reason-isolated-leader = This leader cannot reach any other voter.
+reason-unheard-leader = This leader does not hear back from any other voter.
 reason-minority-leader = This leader and { $peers } make up only { $count } of the { $voters } voters.
 reason-stale-leader = This leader has not learned of { $term } yet.
 reason-candidate = This candidate has { $votes } { $votes ->

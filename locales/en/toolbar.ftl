@@ -64,6 +64,8 @@ add-node-needs-write = The leader must first commit an entry from its own term. 
 add-node-awaits-commit = The leader must first commit something that it has appended. Select Deliver all.
 add-node-unfinished = The previous membership change must finish first. Select Deliver all.
 add-node-abandoned = { $node } has not become a voter. To try again, select it and then Add voter.
+add-node-after-election = { $node } has not become a voter. Wait for a new leader before you add it again.
+add-node-after-repair = Then select { $node } and Add voter again.
 
 ## Set up
 

@@ -459,8 +459,8 @@ outcome-any-votes-divided = Several candidates split the vote, and nobody gets e
 outcome-unreachable = { $nodes } { $count ->
         [one] requests
        *[other] request
-    } votes but cannot reach enough voters.
-outcome-any-unreachable = No candidate can reach enough voters.
+    } votes but cannot exchange messages with enough voters.
+outcome-any-unreachable = No candidate can exchange messages with enough voters.
 outcome-pause-blocks-votes = No candidate gets enough votes while { $pause }.
 outcome-log-rejected = { $nodes } { $count ->
         [one] requests votes but is rejected because of its log

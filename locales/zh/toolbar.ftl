@@ -64,6 +64,8 @@ add-node-needs-write = 领导者必须先提交一个本任期的条目。请选
 add-node-awaits-commit = 领导者必须先提交自己追加的内容。请选择“全部送达”。
 add-node-unfinished = 上一次成员变更必须先完成。请选择“全部送达”。
 add-node-abandoned = { $node } 没有成为投票者。如需重试，请选中它，再选择“添加投票者”。
+add-node-after-election = { $node } 没有成为投票者。请等到选出新的领导者，再重新添加它。
+add-node-after-repair = 然后选中{ $node }，再次选择“添加投票者”。
 
 ## 配置
 

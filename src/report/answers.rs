@@ -189,10 +189,12 @@ impl<'a> Answerer<'a> {
         let (sim, phrases, reason) = (self.sim, self.phrases, reason(self.sim, id));
         let (explanation, paused) = (phrases.reason(reason), paused_voters(sim, id));
         match reason {
-            Reason::LeadsInVain { .. } | Reason::LacksMajorityOf(_) if pause_denies_quorum(sim, id) => {
+            Reason::LeadsInVain { .. } | Reason::LeadsInIsolation(_) | Reason::LacksMajorityOf(_)
+                if pause_denies_quorum(sim, id) =>
+            {
                 phrases.about_pause("reason-pause-blocks-commit", paused)
             }
-            Reason::LeadsInVain { .. } | Reason::LacksMajorityOf(_) => {
+            Reason::LeadsInVain { .. } | Reason::LeadsInIsolation(_) | Reason::LacksMajorityOf(_) => {
                 phrases.join([explanation, phrases.about_pause("pause-remark", paused)])
             }
             Reason::CannotWin | Reason::WouldLose { .. } | Reason::LogBehind { .. } if !paused.is_empty() => {

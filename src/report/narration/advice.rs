@@ -4,7 +4,7 @@ use super::election::seeks_votes;
 use super::leadership::has_working_leader;
 use super::moment::current_stall;
 use super::stall::{Diagnosis, repair_advice};
-use crate::explain::stall::Repair;
+use crate::explain::stall::{Repair, without_quorum};
 use crate::moves::{is_forced_timeout, is_refusal_for_leader};
 use crate::raft::{MemberChange, Replica, ReplicaId, ReplicaSet, RoleKind, Rpc};
 use crate::report::wording::{self, language};
@@ -49,6 +49,20 @@ fn repair(obstacles: &Obstacles) -> Repair {
     }
 }
 
+/// What removes a request's main obstacle. A lost message has no remedy.
+fn remedy(session: &Session, obstacles: &Obstacles) -> Option<Sentence> {
+    let phrases = wording::phrases(session);
+    match obstacles.block? {
+        Block::Paused(node) => Some(tr!("stall-resume", nodes = phrases.nodes(ReplicaSet::only(node)))),
+        Block::StalledDisks(_) => Some(tr!("slow-end-stall")),
+        Block::NoMajority(_) | Block::OutOfReach(_) | Block::Unheard(_) => {
+            Some(repair_advice(phrases, repair(obstacles)))
+        }
+        Block::Held(_) => Some(tr!("advice-release")),
+        Block::Lost(_) => None,
+    }
+}
+
 /// What the user's latest open request needs, if it is blocked.
 fn for_open_request(session: &Session, requests: &[OpenRequest]) -> Option<Sentence> {
     let (sim, phrases, (open, _)) = (session.sim(), wording::phrases(session), latest_of_user(session, requests)?);
@@ -57,13 +71,7 @@ fn for_open_request(session: &Session, requests: &[OpenRequest]) -> Option<Sente
         return None;
     }
     let (obstacles, is_read) = (open.obstacles(sim), matches!(open.request, Request::Read(_)));
-    let remedy = obstacles.block.and_then(|block| match block {
-        Block::Paused(node) => Some(tr!("stall-resume", nodes = phrases.nodes(ReplicaSet::only(node)))),
-        Block::StalledDisks(_) => Some(tr!("slow-end-stall")),
-        Block::NoMajority | Block::OutOfReach(_) => Some(repair_advice(phrases, repair(&obstacles))),
-        Block::Held(_) => Some(tr!("advice-release")),
-        Block::Lost(_) => None,
-    });
+    let remedy = remedy(session, &obstacles);
     if obstacles.is_lost {
         // A leader gives up the other requests by itself.
         return is_read.then(|| phrases.join(remedy.into_iter().chain([tr!("advice-read-again")])));
@@ -81,11 +89,21 @@ fn awaited_voter(session: &Session) -> Option<ReplicaId> {
     nodes.iter().find(|&id| change == MemberChange::Add && sim.replica(id).is_some() && !sim.voters().contains(id))
 }
 
-/// Says how to add a node again, if the change has ended without it.
+/// Says how to add a node again, if the change has ended without it. Whatever would stop it again comes first.
 fn for_abandoned_addition(session: &Session, requests: &[OpenRequest]) -> Option<Sentence> {
     let is_pending = requests.iter().any(|open| matches!(open.request, Request::Membership { .. }));
-    let node = awaited_voter(session).filter(|_| !is_pending)?;
-    Some(tr!("add-node-abandoned", node = language().who(node)).capital())
+    let (sim, node) = (session.sim(), awaited_voter(session).filter(|_| !is_pending)?);
+    if let Some(stall) = without_quorum(sim) {
+        return Some(Diagnosis::of(session, stall).advice);
+    }
+    let name = language().who(node);
+    let Some((leader, _)) = sim.leader().filter(|_| has_working_leader(sim)) else {
+        return Some(tr!("add-node-after-election", node = name).capital());
+    };
+    Some(match remedy(session, &OpenRequest::addition(sim, leader, node).obstacles(sim)) {
+        Some(remedy) => wording::phrases(session).join([remedy, tr!("add-node-after-repair", node = name)]),
+        None => tr!("add-node-abandoned", node = name).capital(),
+    })
 }
 
 /// Says why no election has begun, after a round in which a KRaft leader has named its successors.

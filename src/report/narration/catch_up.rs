@@ -7,6 +7,7 @@ use crate::milestone::{Milestone, Reached};
 use crate::raft::{ReplicaId, ReplicaSet};
 use crate::report::entry_names::list_writes;
 use crate::report::wording::language;
+use crate::requests::SnapshotTransfer;
 use crate::text::Sentence;
 use crate::tr;
 
@@ -20,14 +21,22 @@ fn about_snapshot(moment: &Moment<'_>, message_id: &str, end_offset: u64) -> Opt
     Some(tr!(message_id, entry = moment.phrases.entry(end_offset.checked_sub(1)?).plain(&[])))
 }
 
-/// `None` once the snapshot has arrived, or if it cannot.
-fn snapshot_under_way(moment: &Moment<'_>, reached: &Reached, leader: ReplicaId, to: ReplicaId) -> Option<Statement> {
+/// Says that a snapshot is under way, or was lost. `None` once it has arrived, or if it cannot.
+fn sent_snapshot(moment: &Moment<'_>, reached: &Reached, leader: ReplicaId, to: ReplicaId) -> Option<Statement> {
     let (sim, terminology) = (moment.sim, moment.phrases.terminology());
     // A KRaft leader sends its snapshot to a node with an empty log even if it has discarded nothing.
     let leader_start = Some(sim.log(leader)?.start().end_offset).filter(|&start| start > 0)?;
-    let is_under_way = is_running(sim, to) && !sim.is_blocked(leader, to) && !all_caught_up(moment).contains(to);
-    if !is_under_way || sim.latest_snapshot(to).is_some_and(|(end, _)| end.end_offset >= leader_start) {
+    let can_arrive = is_running(sim, to) && !sim.is_blocked(leader, to) && !all_caught_up(moment).contains(to);
+    if !can_arrive || sim.latest_snapshot(to).is_some_and(|(end, _)| end.end_offset >= leader_start) {
         return None;
+    }
+    match SnapshotTransfer::of(moment.session, leader, to, reached.position) {
+        SnapshotTransfer::UnderWay => {}
+        SnapshotTransfer::Lost => {
+            let text = tr!("headline-snapshot-lost", node = language().who(to));
+            return Some(Statement::of_result(text, reached).because(tr!("because-snapshot-lost")));
+        }
+        SnapshotTransfer::Idle => return None,
     }
     let (leader, node) = (language().who(leader), language().who(to));
     let message_id = if terminology.pulls { "headline-snapshot-fetched" } else { "headline-snapshot-sent" };
@@ -38,7 +47,7 @@ fn snapshot_under_way(moment: &Moment<'_>, reached: &Reached, leader: ReplicaId,
 
 pub(super) fn snapshot_transfer(moment: &Moment<'_>) -> Option<Statement> {
     moment.latest(|reached| match reached.milestone {
-        Milestone::SnapshotSent { leader, to } => snapshot_under_way(moment, reached, leader, to),
+        Milestone::SnapshotSent { leader, to } => sent_snapshot(moment, reached, leader, to),
         Milestone::SnapshotInstalled { node, end_offset } => {
             let has_caught_up = all_caught_up(moment).contains(node);
             let message_id =

@@ -1,7 +1,7 @@
 //! Says why a candidate cannot win, in a headline or in *Why?*. The parameter `role` is `Candidate` for an election, and
 //! `Prospective` for a pre-vote.
 
-use crate::explain::delivers;
+use crate::explain::Direction;
 use crate::outcome::candidate_status::{CandidateStatus, VoteObstacle};
 use crate::raft::{ReplicaId, ReplicaSet, RoleKind};
 use crate::report::wording::{self, language};
@@ -12,15 +12,10 @@ use crate::tr;
 /// A headline leaves a longer list of voters to *Why?*.
 const NAMED_VOTERS_MAX: u32 = 4;
 
-/// The running nodes at which a candidate's requests arrive, itself included.
-fn reached_nodes(session: &Session, candidate: ReplicaId) -> ReplicaSet {
-    let sim = session.sim();
-    sim.ids().filter(|&id| id == candidate || sim.replica(id).is_some() && delivers(sim, candidate, id)).collect()
-}
-
 /// Whether a candidate that is cut off can still send to a majority, so that only the way back is blocked.
 fn reaches_majority(session: &Session, candidate: ReplicaId) -> bool {
-    session.sim().votes(candidate).is_some_and(|tally| tally.voters.is_majority(reached_nodes(session, candidate)))
+    let sim = session.sim();
+    sim.votes(candidate).is_some_and(|tally| Direction::to_majority(sim, candidate, tally.voters) == Direction::Inbound)
 }
 
 /// The clauses that say why these voters will not vote for a candidate. `is_sufficient` means that they alone
@@ -59,10 +54,10 @@ fn obstacle_clauses(
         VoteObstacle::HasLeader => "election-has-leader",
         VoteObstacle::Rejected => "election-rejected",
         VoteObstacle::Down => "election-down",
-        VoteObstacle::Unreachable if voters.intersection(reached_nodes(session, candidate)).is_empty() => {
-            "election-unreachable"
-        }
-        VoteObstacle::Unreachable => "election-cannot-answer",
+        VoteObstacle::Unreachable => match Direction::to_any(session.sim(), candidate, voters) {
+            Direction::Outbound => "election-unreachable",
+            Direction::Inbound => "election-cannot-answer",
+        },
         VoteObstacle::PausedWithoutLink => "election-paused-without-link",
         VoteObstacle::Silent => "election-silent",
     };

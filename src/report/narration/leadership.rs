@@ -2,13 +2,14 @@
 
 use super::election::seeks_votes;
 use super::moment::Moment;
+use super::obstacles::lack_of_majority;
 use super::statement::Statement;
 use crate::cause::{Focus, Topic};
-use crate::explain::{ClusterState, is_running, reach};
+use crate::explain::{ClusterState, Direction, is_running, reach};
 use crate::milestone::{Campaign, DefeatCause, Milestone, Reached, StepDownReason};
 use crate::raft::{ReplicaId, ReplicaSet, RoleKind, Voters};
 use crate::report::wording::{self, language};
-use crate::requests::reaches_majority;
+use crate::requests::{committers, reaches_majority};
 use crate::session::Session;
 use crate::sim::{MarkKind, Sim};
 use crate::text::{Phrases, Sentence};
@@ -137,7 +138,8 @@ fn sole_leader(moment: &Moment<'_>, leader: ReplicaId, term: u32) -> Statement {
         return Statement::new(tr!("headline-leader-paused", node = node).capital(), focus);
     }
     if !reaches_majority(sim, leader) {
-        return Statement::new(tr!(for phrases, "headline-leader-cut-off", node = node).capital(), focus);
+        let lack = lack_of_majority(moment.session, Direction::to_majority(sim, leader, committers(sim, leader)));
+        return Statement::new(tr!("headline-leader-cut-off", node = node, lack = lack).capital(), focus);
     }
     let absent_voters = sim.voters().all().without(reach(sim, leader, sim.voters()));
     let has_reason = !absent_voters.is_empty() && moment.has_standard_rules();

@@ -1,6 +1,6 @@
 //! The headline about a write that the leader has not committed yet: how far it has come, and what it still needs.
 
-use super::obstacles::block_reason;
+use super::obstacles::{block_reason, lack_of_majority};
 use super::statement::Statement;
 use super::write_names::{linked_name, write_name};
 use crate::cause::{Focus, Topic};
@@ -8,7 +8,7 @@ use crate::explain::durability::has_guarantees;
 use crate::explain::{acknowledged, entry_on, holders, wiped_voters};
 use crate::milestone::LogEntry;
 use crate::raft::{Entry, Payload, ReplicaSet, Voters};
-use crate::report::wording;
+use crate::report::wording::{self, language};
 use crate::requests::{Block, Obstacles, OpenRequest, Wait, committers};
 use crate::session::Session;
 use crate::sim::Sim;
@@ -105,13 +105,19 @@ pub(super) fn uncommitted_write(
     } else if let Some((text, reason)) = rival_write(session, offset, entry) {
         (text, Some(reason))
     } else {
-        // The number of copies is the plainest sign of a missing majority.
-        let other_block = block_reason(session, open, obstacles).filter(|_| obstacles.block != Some(Block::NoMajority));
-        let reason = other_block.unwrap_or_else(|| match joint_shortfall(voters, copies) {
-            Some(shortfall) => tr!("because-joint-copies", shortfall = shortfall),
-            None => tr!("because-too-few-copies", need = voters.majority()),
-        });
-        (describe_copies(session, intact_voters, write, copies.len()), (!copies.is_empty()).then_some(reason))
+        let need = voters.majority();
+        let reason = match (obstacles.block, joint_shortfall(voters, copies)) {
+            (None | Some(Block::NoMajority(_)), Some(shortfall)) => {
+                Some(tr!("because-joint-copies", shortfall = shortfall))
+            }
+            (Some(Block::NoMajority(direction)), None) => {
+                let lack = lack_of_majority(session, direction);
+                Some(tr!("because-copies-blocked", need = need, node = language().who(leader), lack = lack))
+            }
+            (None, None) => Some(tr!("because-too-few-copies", need = need)),
+            (Some(_), _) => block_reason(session, open, obstacles),
+        };
+        (describe_copies(session, intact_voters, write, copies.len()), reason.filter(|_| !copies.is_empty()))
     };
     statement(text).because(reason).with_lesson("write-done")
 }

@@ -4,14 +4,16 @@
 use super::disks;
 use super::moment::Moment;
 use super::moment::current_stall;
+use super::obstacles::lack_of_new_voters;
 use super::statement::Statement;
 use crate::cause::{Focus, Topic};
+use crate::explain::Direction;
 use crate::explain::stall::without_quorum;
 use crate::explain::stall::{Cause, JointSet, Repair, Stall, Symptom, pauses_behind};
 use crate::outcome::next_leaders;
 use crate::raft::ReplicaSet;
-use crate::report::wording::{self, language};
-use crate::requests::open_requests;
+use crate::report::wording;
+use crate::requests::{committers, open_requests};
 use crate::session::Session;
 use crate::text::{Phrases, Sentence};
 use crate::tr;
@@ -156,7 +158,7 @@ fn by_membership_change(session: &Session, stall: Stall) -> Option<(Sentence, Se
         Cause::TooFewRunning { running_count: running, needed_count: need, .. } => {
             tr!("stall-too-few-new", running = running, need = need)
         }
-        _ => tr!("stall-lacks-new-voters", node = language().who(change.node)),
+        _ => lack_of_new_voters(change.node, Direction::to_majority(sim, change.node, committers(sim, change.node))),
     };
     is_current.then(|| (tr!("stall-by-membership-change"), cause))
 }

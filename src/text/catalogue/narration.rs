@@ -4,7 +4,7 @@
 //! `explain` decides what to say, and this file picks the message. Throughout, `need` is the size of a quorum, and
 //! `left` the number of voters that are running. `Terminology::pulls` is true for KRaft.
 
-use crate::explain::{Change, Reason, Write};
+use crate::explain::{Change, Direction, Reason, Write};
 use crate::raft::{ReplicaId, RoleKind};
 use crate::sim::Property;
 use crate::text::{Phrases, Referent, Sentence, selectable};
@@ -168,8 +168,8 @@ impl Phrases {
             Reason::Paused => tr!(for self, "reason-paused"),
             Reason::Leads { of: 1, .. } => tr!(for self, "reason-leads-alone"),
             Reason::Leads { of: voters, .. } => tr!(for self, "reason-leads", voters),
-            // The leader cannot reach a majority. `with` has the other voters that it does reach.
-            Reason::LeadsInVain { with, .. } if with.is_empty() => tr!(for self, "reason-isolated-leader"),
+            Reason::LeadsInIsolation(Direction::Outbound) => tr!(for self, "reason-isolated-leader"),
+            Reason::LeadsInIsolation(Direction::Inbound) => tr!(for self, "reason-unheard-leader"),
             Reason::LeadsInVain { with: peers, of: voters } => {
                 tr!(for self, "reason-minority-leader", peers, count = peers.len() + 1, voters)
             }

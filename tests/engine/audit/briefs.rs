@@ -9,7 +9,9 @@ use raftwerk::internal::report::{last_notable_change, narration};
 use raftwerk::internal::text::{Part, Referent};
 use raftwerk::raft::{Payload, Replica, ReplicaId, RoleKind, Rule, TaskKind, TimerKind, Verdict};
 use raftwerk::session::Session;
-use raftwerk::sim::{Command, EventName, HandledInput, InputSource, Sim, TraceEvent, TraceEventKind, client_id};
+use raftwerk::sim::{
+    Command, EventName, HandledInput, InputSource, Sim, TraceEvent, TraceEventKind, client_id, command_of,
+};
 use std::sync::LazyLock;
 
 /// A sentence that fits a template.
@@ -231,6 +233,24 @@ const BRIEFS: &[(&str, Check)] = &[
     }),
     ("{nodes} is down. That leaves {n} voters? running; {n} (?:is|are) needed.", |it| it.is_down_with(it.number(1))),
     ("{nodes} is down. That leaves {n} voter{*}.", |it| it.is_down_with(it.number(1))),
+    ("The node’s own vote is a majority.", |it| {
+        let is_alone = |node| voter_sets(it.sim, node).iter().all(|set| set.len() == 1 && set.contains(&node));
+        let candidates = those(it.sim, |node| status(it.sim, node).is_some() && is_alone(node));
+        !candidates.is_empty() || it.sim.settings().protocol.quorum().is_some()
+    }),
+    ("{nodes} rejects the request because that node is (not a voter or is the only voter|already a voter).", |it| {
+        let Some(Command::ChangeMembers { nodes: named, .. }) = command_of(it.trace) else {
+            // The request has waited at a paused or busy node.
+            return it.trace.iter().any(|event| matches!(event.kind, TraceEventKind::Refused(_)));
+        };
+        let voters = it.sim.votes(id(it.node(0))).unwrap_or_default().voters.all();
+        let is_voter = named.without(voters).is_empty();
+        if it.parts[1] == "already a voter" {
+            is_voter
+        } else {
+            !is_voter || voters.len() == 1 || !named.iter().all(|node| it.sim.is_voter(node))
+        }
+    }),
     ("{nodes} is paused.", |it| it.sim.is_paused(id(it.node(0)))),
     ("{nodes} is running again in term {n}.", |it| status(it.sim, it.node(0)).is_some() && it.is_in_term(1)),
     ("All nodes can reach each other again.", |it| !it.has_blocked_link()),

@@ -486,6 +486,7 @@ fn ballots_and_verdicts_are_true_under_every_change() {
     let mut report = Report::default();
     let all = seeds(120).map(runs::contested).chain(seeds(3).flat_map(runs::each_change));
     let all = all.chain(seeds(12).map(staging::unheard_voters));
+    let all = all.chain(seeds(20).map(runs::small)).chain(seeds(30).map(runs::one_way));
     for run in sample(all.chain(seeds(30).map(|seed| disks::random(seed, false)))) {
         audit_run(run, &mut report);
     }

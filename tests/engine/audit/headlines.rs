@@ -8,7 +8,7 @@ use super::facts::{
 use super::report::Report;
 use super::results::{Fact, Results, write_name};
 use super::retries::without_retries;
-use super::{earlier_terms, elections, losses, news, stalls};
+use super::{directions, earlier_terms, elections, losses, news, stalls};
 use raftwerk::internal::report::narration;
 use raftwerk::internal::text::{Part, Referent};
 use raftwerk::raft::{Entry, Replica, RoleKind, Variant};
@@ -225,7 +225,9 @@ const HEADLINES: &[(&str, Check)] = &[
             && it.nodes(2).is_disjoint(&reached_voters)
     }),
     ("{nodes}, the leader, is paused.", |it| it.is_sole_leader() && it.sim.is_paused(id(it.node()))),
-    ("{nodes} still leads, but cannot reach a majority.", |it| it.is_sole_leader() && !it.reaches_majority()),
+    ("{nodes} still leads, but (cannot reach|does not hear back from) a majority.", |it| {
+        it.is_sole_leader() && directions::lacks_majority(it.sim, it.node(), it.last_part())
+    }),
     (
         "{nodes} are leaders at the same time. {nodes} has won term {n}, but {nodes} (?:is|are) still in an earlier term.",
         |it| {
@@ -257,6 +259,10 @@ const HEADLINES: &[(&str, Check)] = &[
     }),
     ("{*} has reached {n} (node|controller|voter)s?. It cannot commit until {n} (?:has|have) it.", |it| {
         it.write().is_some_and(|write| it.counts_copies(&write) && write.has_target() && write.needed == [it.number(3)])
+    }),
+    ("{*} has reached {n} (node|controller|voter)s?. It needs {n}, but {*}.", |it| {
+        it.write().is_some_and(|write| it.counts_copies(&write) && write.has_target() && write.needed == [it.number(3)])
+            && it.names_obstacle()
     }),
     ("{*} has reached {n} (node|controller|voter)s?. It is from an earlier term, so it {*}.", |it| {
         it.has_consequence() && it.write().is_some_and(|write| it.counts_copies(&write) && write.is_old)

@@ -12,6 +12,7 @@ mod chains;
 mod changes;
 mod commits;
 mod decisions;
+mod directions;
 mod disks;
 mod earlier_terms;
 mod elections;
@@ -122,6 +123,7 @@ fn audit_events(run: Run, report: &mut Report) {
 fn rules_and_headlines_are_true_after_every_event() {
     let mut report = Report::default();
     let random = seeds(150).map(runs::random).chain(seeds(78).map(runs::changed));
+    let random = random.chain(seeds(40).map(runs::small)).chain(seeds(40).map(runs::one_way));
     for run in sample(random.chain(runs::demonstrations()).chain(cases::runs())) {
         audit_events(run, &mut report);
     }
@@ -184,6 +186,16 @@ fn reasons_are_true_after_mishaps_and_with_nodes_that_are_down_cut_off_or_absent
 }
 
 #[test]
+fn sentences_are_true_if_links_are_blocked_in_one_direction() {
+    let mut report = Report::default();
+    for run in seeds(300).map(directions::one_way_scene) {
+        directions::audit_cards(&Session::from_run(run.clone()).expect("the run opens"), &mut report);
+        audit_headlines(run, &mut report);
+    }
+    report.finish(news::expected_one_way());
+}
+
+#[test]
 fn headlines_about_reads_members_snapshots_and_retries_are_true() {
     let mut report = Report::default();
     let scenes = seeds(20).map(staging::successions).chain(seeds(120).map(staging::refusals));
@@ -216,6 +228,7 @@ fn forecasts_can_be_played_and_are_not_refuted() {
 fn every_link_of_a_chain_is_true() {
     let mut report = Report::default();
     let random = seeds(75).map(runs::random).chain(seeds(39).map(runs::changed)).chain(runs::demonstrations());
+    let random = random.chain(seeds(20).map(runs::small)).chain(seeds(20).map(runs::one_way));
     for run in sample(random.chain(seeds(40).map(|seed| disks::random(seed, seed % 8 >= 4)))) {
         let mut session = Session::from_run(run).expect("the run opens");
         while session.has_future() && session.step() {}

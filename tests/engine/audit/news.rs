@@ -1,13 +1,14 @@
 //! A headline reports only a [result](super::results) that the run has had since the user's last move, and what it says
 //! about the present still holds.
 
+use super::directions::lacks_majority;
 use super::facts::{
     Nodes, Template, delivers, has_role, holders, id, is_running, leaders, log, majority, may_defer_change,
     named_nodes, newest_leader, nodes, numbers, status, suffices, term, those, voter_sets, voters_among,
 };
 use super::report::Report;
 use super::results::{Fact, Results, write_name};
-use raftwerk::raft::{Ballot, ClientResponse, Payload, Replica, ReplicaSet, RoleKind, TimerKind};
+use raftwerk::raft::{Ballot, ClientResponse, Payload, Replica, ReplicaSet, RoleKind, Rpc, TimerKind};
 use raftwerk::session::Session;
 use raftwerk::sim::{Command, EventName, Sim, notes_of};
 use std::sync::LazyLock;
@@ -39,8 +40,6 @@ pub fn start_of_news(session: &Session) -> u64 {
 /// Whether a reason that names an obstacle is true. `None` for any other. Its first node is the one that waits.
 pub fn is_true_obstacle(sim: &Sim, reason: &str) -> Option<bool> {
     let named: Vec<u8> = numbers(reason).into_iter().map(|node| node.try_into().expect("a node")).collect();
-    let is_linked =
-        |node, peer| peer == node || is_running(sim, peer) && delivers(sim, node, peer) && delivers(sim, peer, node);
     let mut flights = sim.flights().filter(|(_, flight)| {
         flight
             .message
@@ -49,13 +48,19 @@ pub fn is_true_obstacle(sim: &Sim, reason: &str) -> Option<bool> {
             .rpc()
             .is_some_and(|rpc| reason.starts_with(&format!("The {} message", rpc.name())))
     });
-    Some(if reason.contains("cannot reach a majority") {
-        let reached = voters_among(sim, named[0], &those(sim, |peer| is_linked(named[0], peer)));
-        !suffices(sim, &reached, &voter_sets(sim, named[0]), true)
+    let arrives = |node, peer| peer == node || status(sim, peer).is_some() && delivers(sim, node, peer);
+    let leader_of = |node| Some(status(sim, node)?.leader?.0 + 1);
+    Some(if reason.contains(" a majority") {
+        lacks_majority(sim, named[0], reason)
     } else if reason.ends_with("but cannot reach it") {
-        status(sim, named[0])?.leader.is_some_and(|leader| !is_linked(named[0], leader.0 + 1))
+        !arrives(named[0], leader_of(named[0])?)
+    } else if reason.ends_with("but the answer cannot get back") {
+        let leader = leader_of(named[0])?;
+        arrives(named[0], leader) && !delivers(sim, leader, named[0])
     } else if reason.contains("cannot reach") {
-        named[1..].iter().all(|&peer| !is_linked(named[0], peer))
+        named[1..].iter().all(|&peer| !arrives(named[0], peer))
+    } else if reason.contains("does not hear back from") {
+        named[1..].iter().all(|&peer| arrives(named[0], peer) && !delivers(sim, peer, named[0]))
     } else if reason.ends_with("is paused") {
         sim.is_paused(id(named[0]))
     } else if reason.ends_with(" stalled") {
@@ -254,12 +259,21 @@ impl Claim<'_> {
             .all(|node| self.news.contains(&&Fact::Snapshot { node, end_offset: end, is_own: wanted }))
     }
 
+    fn has_snapshot_message(&self, node: u8) -> bool {
+        self.sim.flights().any(|(key, flight)| {
+            [key.from, key.to].contains(&id(node))
+                && matches!(flight.message.summary().kind.rpc(), Some(Rpc::InstallSnapshot | Rpc::FetchSnapshot))
+        })
+    }
+
     fn is_snapshot_under_way(&self, leader: u8, to: u8) -> bool {
         let is_sent = self.news.contains(&&Fact::SentSnapshot { node: leader, to });
         [self.node(2), self.node(3)] == [leader, to]
             && is_running(self.sim, to)
             && log(self.sim, leader).start().end_offset > 0
             && (is_sent || self.sim.has_unfinished_work(id(leader)))
+            && (self.has_snapshot_message(to)
+                || [leader, to].iter().any(|&node| self.sim.has_unfinished_work(id(node))))
     }
 
     fn have_caught_up(&self) -> bool {
@@ -362,7 +376,9 @@ const ABSENCES: &[(&str, Check)] = &[
             && !it.reads_are("Local")
     }),
     ("The read waits. {nodes} cannot reach a majority to confirm that it is still the leader.", |it| {
-        has_role(it.sim, it.node(0), RoleKind::Leader) && it.has_waiting_read() && !it.reaches_majority(it.node(0))
+        has_role(it.sim, it.node(0), RoleKind::Leader)
+            && it.has_waiting_read()
+            && lacks_majority(it.sim, it.node(0), "cannot reach")
     }),
     ("{nodes} refused the read. It does not know who the leader is.", |it| {
         it.has_refused_read(|response| response == ClientResponse::NotLeader { leader: None })
@@ -374,6 +390,22 @@ const ABSENCES: &[(&str, Check)] = &[
     ("{*}. The change is committed, and a majority is {n} of {n} voters?.", |it| {
         let voters = nodes(it.sim.voters().all());
         it.describes_members() && [it.number(1), it.number(2)] == [majority(&voters), voters.len()]
+    }),
+];
+
+/// The headlines that need a link that is blocked in one direction, or a lost snapshot.
+const ONE_WAY: &[(&str, Check)] = &[
+    (
+        "The read waits. {nodes} does not hear back from a majority, so it cannot confirm that it is still the leader.",
+        |it| {
+            has_role(it.sim, it.node(0), RoleKind::Leader)
+                && it.has_waiting_read()
+                && lacks_majority(it.sim, it.node(0), "does not hear back")
+        },
+    ),
+    ("The snapshot for {nodes} was lost. That node is still behind, so the leader must send it again.", |it| {
+        let was_sent = |fact: &Fact| matches!(*fact, Fact::SentSnapshot { to, .. } if to == it.node(0));
+        it.has(was_sent) && !it.has_snapshot_message(it.node(0))
     }),
 ];
 
@@ -508,7 +540,7 @@ const CATCHING_UP: &[(&str, Check)] = &[
 ];
 
 fn rows() -> impl Iterator<Item = (&'static str, Check)> {
-    [LEADERSHIP, ABSENCES, REQUESTS, CATCHING_UP].into_iter().flatten().copied()
+    [LEADERSHIP, ABSENCES, ONE_WAY, REQUESTS, CATCHING_UP].into_iter().flatten().copied()
 }
 
 /// Checks a headline with its reason, whose write links to `offset`. Returns false for any other headline.
@@ -540,6 +572,10 @@ const RARE: [(&str, &str); 7] = [
 pub fn expected() -> impl Iterator<Item = String> {
     let texts = [LEADERSHIP, REQUESTS, CATCHING_UP].into_iter().flatten().map(|&(text, _)| text.to_owned());
     texts.filter(move |text| text != LEADERSHIP[0].0 && !RARE.iter().any(|(words, _reason)| text.contains(words)))
+}
+
+pub fn expected_one_way() -> impl Iterator<Item = String> {
+    ONE_WAY.iter().map(|&(text, _)| text.to_owned())
 }
 
 pub fn expected_absences() -> impl Iterator<Item = String> {

@@ -23,7 +23,16 @@ const STALL_US: u32 = 60_000_000;
 const PLAYED_MS: u64 = 4_000;
 
 const DONE_WORDS: [&str; 4] = ["is no longer a voter", "is now a voter", "x = 9 is committed", "answered the read"];
-const BLOCKED_WORDS: [&str; 6] = ["cannot reach", "is paused.", "stalled.", "is held", "was lost,", "cannot commit."];
+const BLOCKED_WORDS: [&str; 8] = [
+    "cannot reach",
+    "does not hear back",
+    "cannot get back",
+    "is paused.",
+    "stalled.",
+    "is held",
+    "was lost,",
+    "cannot commit.",
+];
 const PROGRESS_WORDS: [&str; 6] =
     ["must first", "has confirmed", "is being", "is becoming", "Meanwhile", "has not heard"];
 
@@ -261,5 +270,5 @@ fn what_is_called_done_or_blocked_is_so_if_the_run_goes_on() {
     for seed in seeds(1_500) {
         audit_scene(seed, &mut report);
     }
-    report.finish(BLOCKED_WORDS[..5].iter().map(|&words| words.to_owned()));
+    report.finish(BLOCKED_WORDS[..7].iter().map(|&words| words.to_owned()));
 }

@@ -99,6 +99,34 @@ pub fn random(seed: u64) -> Run {
     played(run, random)
 }
 
+/// A run of one or two nodes, with any settings and faults.
+pub fn small(seed: u64) -> Run {
+    let mut random = Random::new(seed);
+    let mut draws = (seed * 64..).map(|seed| settings(seed, &mut random));
+    let run = draws.find(|run| run.replicas <= 2).expect("a small cluster");
+    with_commands(run, &mut random, 200).finish()
+}
+
+/// A run with any settings, in which a third of the links are blocked from the start, each in one direction.
+pub fn one_way(seed: u64) -> Run {
+    let mut random = Random::new(seed);
+    let mut run = Recorder::new(settings(seed, &mut random));
+    let ids: Vec<ReplicaId> = run.sim.ids().collect();
+    for (index, &first) in ids.iter().enumerate() {
+        for &second in &ids[..index] {
+            let (from, to) = random.pick(&[(first, second), (second, first)]);
+            if random.below(3) == 0 {
+                run.apply(Command::SetCut { from, to, is_cut: true });
+            }
+        }
+    }
+    for _ in 0..12 {
+        run.run(random.below(40));
+        command(&run.sim, &mut random).into_iter().for_each(|command| run.apply(command));
+    }
+    run.finish()
+}
+
 /// A Raft run with a rule variant or with separate quorum sizes.
 pub fn changed(seed: u64) -> Run {
     changed_by(Variant::ALL.get(usize::try_from(seed).unwrap() % (Variant::ALL.len() + 4)).copied(), seed)

@@ -94,8 +94,8 @@ const CAUSES: [(&str, Check); 27] = [
     ("{nodes} lost (?:its disk|their disks), which leaves too few nodes that can vote", |sim, parts| {
         named_nodes(&parts[0]).iter().all(|&node| sim.directory(id(node)) > 1)
     }),
-    ("{nodes} cannot reach a majority of the new voters", |sim, parts| {
-        !has_quorum(sim, node(&parts[0]), |from, to| delivers(sim, from, to))
+    ("{nodes} (cannot reach|does not hear back from) a majority of the new voters", |sim, parts| {
+        super::directions::lacks_majority(sim, node(&parts[0]), &parts[1])
     }),
     ("no side of the partition can form a majority", |sim, _| {
         none_has_quorum(sim, |from, to| sim.groups().of(id(from)) == sim.groups().of(id(to)))
@@ -185,7 +185,7 @@ const CAUSES: [(&str, Check); 27] = [
         let to = node(&parts[2]);
         status(sim, node(&parts[0])).is_some_and(|it| it.leader == Some(id(to))) && newest_leader(sim) != Some(to)
     }),
-    ("client {n} cannot reach the leader", |sim, parts| {
+    ("client {n} cannot (?:reach|exchange messages with) the leader", |sim, parts| {
         let client = client_id(node(&parts[0]) - 1);
         newest_leader(sim)
             .is_some_and(|leader| sim.is_blocked(client, id(leader)) || sim.link(client, id(leader)).loss_ppm == PPM)

@@ -6,7 +6,6 @@
 use super::builder::{Builder, DETAIL, ESSENTIAL};
 use super::chain::{Effect, EntryId, Event, Hop, Response};
 use super::journal::{Change, Fact, Trigger};
-use crate::explain::reach;
 use crate::raft::{ReplicaId, ReplicaSet};
 
 /// How many votes a chain about a leader shows.
@@ -89,22 +88,6 @@ impl<'a> Builder<'a> {
         self.journal
             .last_fact(step, &|fact| fact.node == node && matches!(fact.change, Change::Started))
             .map_or(0, |fact| fact.step)
-    }
-
-    /// Adds the restarts after `start_step` without which the node of `fact` would not have had a quorum by then.
-    pub fn add_needed_restarts(&mut self, fact: &Fact, start_step: u64) {
-        let sim = self.sim_after(fact.step);
-        let Some(mut voters) = sim.votes(fact.node).map(|votes| votes.voters) else { return };
-        if matches!(fact.change, Change::Committed { .. }) {
-            voters = sim.settings().protocol.committers(voters);
-        }
-        let reachable_voters = reach(&sim, fact.node, voters);
-        for id in reachable_voters.iter() {
-            let restart_step = self.last_restart_step(id, fact.step);
-            if restart_step > start_step && !voters.is_majority(reachable_voters.without(ReplicaSet::only(id))) {
-                self.add_link(restart_step, Some(id), Event::Other, ESSENTIAL);
-            }
-        }
     }
 
     /// Adds the event in which a node began to seek votes or pre-votes.
@@ -191,7 +174,7 @@ impl<'a> Builder<'a> {
             let vacancy_step = previous_leadership.map_or(0, |leadership| {
                 self.leadership_end(leadership).map_or(campaign.step, |end| end.step).min(self.onset)
             });
-            self.add_needed_restarts(fact, vacancy_step);
+            self.add_needed_repairs(fact, vacancy_step);
         }
         let shown_votes = &election.votes[election.votes.len().saturating_sub(VOTES_SHOWN)..];
         shown_votes.iter().for_each(|vote| self.add_vote(vote.grant, DETAIL));

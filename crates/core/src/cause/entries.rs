@@ -171,7 +171,7 @@ impl<'a> Builder<'a> {
     pub fn explain_commit(&mut self, fact: &Fact, entry: EntryId) {
         self.entry = Some(entry);
         if let Some(append_fact) = self.add_append(entry, ESSENTIAL) {
-            self.add_needed_restarts(fact, append_fact.step);
+            self.add_needed_repairs(fact, append_fact.step);
         }
         let sim = self.sim_after_fact(fact);
         let (term, last_hop) = (sim.status(fact.node).map_or(0, |status| status.epoch), fact.message);

@@ -34,6 +34,7 @@ mod investigation;
 mod journal;
 mod lifetime;
 mod obstacles;
+mod recovery;
 mod repair;
 mod replay;
 mod requests;

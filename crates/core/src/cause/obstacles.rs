@@ -129,7 +129,7 @@ impl Period {
 
     /// The most frequent way in which messages were lost in these directions. On a link that is too slow, they would
     /// have been late anyway, so `delay` is the better explanation there.
-    fn main_loss(&self, directions: &[[ReplicaId; 2]], delay: Option<Finding>) -> Option<Finding> {
+    pub fn main_loss(&self, directions: &[[ReplicaId; 2]], delay: Option<Finding>) -> Option<Finding> {
         let count_similar = |(obstacle, hop): &&(Obstacle, Hop)| {
             let is_similar = |(other_obstacle, other_hop): &&(Obstacle, Hop)| {
                 (*other_obstacle, other_hop.from, other_hop.to) == (*obstacle, hop.from, hop.to)

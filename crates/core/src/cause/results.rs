@@ -8,8 +8,8 @@ use super::journal::Change;
 use super::waiting::STOPPING_FAULTS;
 use crate::explain::{entry_on, stored_log};
 use crate::milestone::{LogEntry, Milestone, Retry};
-use crate::raft::{ChangeError, Payload, RefusedRequest, ReplicaId, RequestError};
-use crate::requests::{OpenRequest, Request, open_requests, reaches_majority};
+use crate::raft::{ChangeError, Family, Payload, RefusedRequest, ReplicaId, RequestError, Rpc};
+use crate::requests::{OpenRequest, Request, SnapshotTransfer, open_requests, reaches_majority};
 use crate::session::Session;
 use crate::sim::{ClientNote, Command, TraceEventKind, client_id};
 
@@ -197,6 +197,21 @@ impl Builder<'_> {
         Some(())
     }
 
+    /// Adds what has stopped the snapshot that was sent to `node` in the event `step`, if it is lost.
+    fn add_lost_snapshot(&mut self, node: ReplicaId, step: u64) -> Option<()> {
+        let leader = self.session.milestones_at(step).iter().find_map(|milestone| match *milestone {
+            Milestone::SnapshotSent { leader, to } if to == node => Some(leader),
+            _ => None,
+        })?;
+        if SnapshotTransfer::of(self.session, leader, node, step) == SnapshotTransfer::Lost {
+            let is_raft = self.session.base().protocol.family() == Family::Classic;
+            let rpc = if is_raft { Rpc::InstallSnapshot } else { Rpc::FetchSnapshot };
+            let period = self.period_of_rpc(leader, step..self.session.position(), Some(rpc));
+            self.add_obstacles(&period, period.main_loss(&[[leader, node]], None).into_iter().collect());
+        }
+        Some(())
+    }
+
     /// Adds the user's request, the entry with the leader's latest configuration, and its commit if it has one.
     fn explain_configuration(&mut self, step: u64) -> Option<()> {
         let is_configuration =
@@ -234,6 +249,7 @@ impl Builder<'_> {
                 let entry = self.add_missed_entry(node, step)?;
                 self.add_compaction(entry, step)?;
                 self.add_with_origins(step, ESSENTIAL, 0);
+                self.add_lost_snapshot(node, step);
             }
             ResultQuestion::Configuration => self.explain_configuration(step)?,
             ResultQuestion::GivenUp(request) => self.explain_abandonment(request, step)?,

@@ -190,8 +190,8 @@ impl<'a> Event<'a> {
         .or_else(|| self.find_follower_update())
     }
 
-    /// A response from an earlier term, or entries that later ones have overtaken. Votes after a win and responses to
-    /// old Fetch requests are late too, but every election has those.
+    /// A response that comes too late to matter, or entries that later ones have overtaken. Votes after a win and
+    /// responses without entries are late too, but every election and every heartbeat has those.
     fn find_late_message(&self) -> Option<Finding<'a>> {
         let summary = self.sim.last_step().iter().find_map(|event| match event.kind {
             TraceEventKind::Delivered { summary, .. } => Some(summary),
@@ -202,10 +202,17 @@ impl<'a> Event<'a> {
             let check = self.checks.last(&[RuleName::Consistency]).filter(|check| !check.has_failed())?;
             let last_sent_index = check.number(&["prevLogIndex"])? + u64::from(summary.entries);
             (check, summary.entries > 0 && last_sent_index < status.end_offset)
+        } else if summary.entries > 0
+            && let Some(check) = self.checks.last_failed(&[RuleName::ExpectedResponse, RuleName::OnlyLeader])
+        {
+            (check, true)
+        } else if let Some(check) = self.checks.last(&[RuleName::NoProgress]) {
+            (check, summary.entries > 0 && summary.verdict == Verdict::Acknowledged)
         } else {
             let check =
                 self.checks.last_failed(&[RuleName::CurrentElection, RuleName::CurrentTerm, RuleName::CurrentEpoch])?;
-            let is_routine = check.name == RuleName::CurrentEpoch && summary.traffic() != Traffic::Votes;
+            let is_routine =
+                check.name == RuleName::CurrentEpoch && summary.traffic() != Traffic::Votes && summary.entries == 0;
             (check, !is_routine && check.number(&["term", "epoch"])? < status.epoch.into())
         };
         (is_late && is_enforced(&self.sim.settings().protocol, &check.recorded))

@@ -42,6 +42,32 @@ pub fn reach(sim: &Sim, replica: ReplicaId, voters: Voters) -> ReplicaSet {
     voters.all().iter().filter(|&id| id == replica || responds(id)).collect()
 }
 
+/// The nodes at which a node's messages arrive, itself included. Their responses need not get back.
+pub fn receivers(sim: &Sim, sender: ReplicaId) -> ReplicaSet {
+    sim.ids().filter(|&id| id == sender || sim.replica(id).is_some() && delivers(sim, sender, id)).collect()
+}
+
+/// The direction in which a node's exchange with others fails.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Direction {
+    /// Its messages do not arrive, so it *cannot reach* them.
+    Outbound,
+    /// Its messages arrive, but it *does not hear back*.
+    Inbound,
+}
+
+impl Direction {
+    /// For a node that cannot exchange messages with a majority of `voters`.
+    pub fn to_majority(sim: &Sim, id: ReplicaId, voters: Voters) -> Self {
+        if voters.is_majority(receivers(sim, id)) { Self::Inbound } else { Self::Outbound }
+    }
+
+    /// For a node that cannot exchange messages with any of `peers`.
+    pub fn to_any(sim: &Sim, id: ReplicaId, peers: ReplicaSet) -> Self {
+        if peers.intersection(receivers(sim, id)).is_empty() { Self::Outbound } else { Self::Inbound }
+    }
+}
+
 /// The voters of a replica's configuration that no longer have the disk that it lists.
 pub fn wiped_voters(sim: &Sim, replica: &AnyReplica) -> ReplicaSet {
     replica.votes().voters.all().iter().filter(|&id| !replica.counts_as_voter(id, sim.directory(id))).collect()

@@ -27,7 +27,7 @@ pub use ask::{Question, ask};
 pub use change::{Change, change};
 pub use cluster_state::{ClusterState, Write, cluster_state, majority_state};
 pub(crate) use election::has_quorum;
-pub use election::{Prospect, prospect, reach};
+pub use election::{Direction, Prospect, prospect, reach, receivers};
 pub use election::{
     delivers, deposing_voters, has_active_leader, is_leader_undisturbed, is_running, is_timer_cancelled,
     suppressing_leader, unaware_voters, wiped_voters,

@@ -1,8 +1,8 @@
 //! Explains a node's current state, for example why it is the leader. The page shows this in the inspector.
 
 use super::answer::QuestionAnswer;
-use super::election::{deposing_voters, prospect, reach, wiped_voters};
-use crate::raft::{Replica, ReplicaId, ReplicaSet, RoleKind, Voters};
+use super::election::{Direction, deposing_voters, has_active_leader, prospect, reach, wiped_voters};
+use crate::raft::{Replica, ReplicaId, ReplicaSet, RoleKind};
 use crate::sim::Sim;
 
 /// The reason for a node's current state.
@@ -25,11 +25,13 @@ pub enum Reason {
     },
     /// The node is the leader, but cannot exchange messages with a majority, so it cannot commit.
     LeadsInVain {
-        /// The voters that it can reach, itself not included.
+        /// The voters with which it can, itself not included.
         with: ReplicaSet,
         /// The number of voters.
         of: u32,
     },
+    /// The node is the leader, but cannot exchange messages with any other voter.
+    LeadsInIsolation(Direction),
     /// The node is a stale leader that has not learned of a later epoch.
     LeftBehind {
         /// The later epoch.
@@ -44,7 +46,7 @@ pub enum Reason {
     },
     /// The node is a candidate but cannot win this term, because too many voters have voted for others.
     CannotWin,
-    /// The node follows this leader and can reach it.
+    /// The node follows this leader, and keeps hearing from it.
     Follows(ReplicaId),
     /// The node is an observer. It replicates the log but does not vote.
     Observes {
@@ -114,6 +116,7 @@ pub fn reason(sim: &Sim, id: ReplicaId) -> Reason {
                 .fold(sim.leader().map_or(0, |(_, epoch)| epoch), u32::max);
             let (reachable_voters, voter_count) =
                 (reach(sim, id, voters).without(wiped_voters(sim, replica)), voters.all().len());
+            let itself = ReplicaSet::only(id);
             match voters.lacking(reachable_voters) {
                 _ if latest_epoch > status.epoch => Reason::LeftBehind { epoch: latest_epoch },
                 // During a membership change, the voters that count are not obvious, so they are named: there are two
@@ -121,9 +124,10 @@ pub fn reason(sim: &Sim, id: ReplicaId) -> Reason {
                 Some(unmet_quorum) if unmet_quorum != voters || !voters.contains(id) => {
                     Reason::LacksMajorityOf(unmet_quorum.all())
                 }
-                Some(_) => {
-                    Reason::LeadsInVain { with: reachable_voters.without(ReplicaSet::only(id)), of: voter_count }
+                Some(_) if reachable_voters.without(itself).is_empty() => {
+                    Reason::LeadsInIsolation(Direction::to_any(sim, id, voters.all().without(itself)))
                 }
+                Some(_) => Reason::LeadsInVain { with: reachable_voters.without(itself), of: voter_count },
                 None => Reason::Leads { need: voters.needed_with(ReplicaSet::default()), of: voter_count },
             }
         }
@@ -146,11 +150,7 @@ pub fn reason(sim: &Sim, id: ReplicaId) -> Reason {
         _ if !sim.is_voter(id) => Reason::NewDisk,
         RoleKind::Resigned => Reason::Resigned,
         RoleKind::Follower | RoleKind::Unattached => {
-            let is_reachable_leader = |&leader: &ReplicaId| {
-                reach(sim, id, Voters::new(ReplicaSet::only(leader))).contains(leader)
-                    && sim.status(leader).is_some_and(|peer_status| peer_status.role == RoleKind::Leader)
-            };
-            if let Some(leader) = status.leader.filter(is_reachable_leader) {
+            if let Some(leader) = status.leader.filter(|_| has_active_leader(sim, id)) {
                 return Reason::Follows(leader);
             }
             match election_obstacle() {

@@ -6,7 +6,7 @@
 use super::obstacle::{Obstacle, Proofs};
 use super::script::{PHASE_BUDGET, deliver_vote_messages};
 use crate::explain::{delivers, is_running};
-use crate::raft::{Log, Replica, ReplicaId, ReplicaSet, RoleKind, Traffic, Verdict};
+use crate::raft::{Family, Log, Replica, ReplicaId, ReplicaSet, RoleKind, Traffic, Verdict};
 use crate::session::{Driver, DryRun, Session};
 use crate::sim::Sim;
 
@@ -48,8 +48,9 @@ pub enum CandidateStatus {
     Unknown,
 }
 
-/// The voters that have rejected a node in its current round, and from which no grant can follow.
-fn final_rejections(sim: &Sim, candidate: ReplicaId) -> ReplicaSet {
+/// The voters from which no grant can follow in a node's current round: those that have rejected it, and in a pre-vote
+/// also those that cannot be asked again.
+fn final_refusals(sim: &Sim, candidate: ReplicaId) -> ReplicaSet {
     let tally = sim.votes(candidate).unwrap_or_default();
     let is_in_flight = |from, to, verdict| {
         sim.flights().any(|(key, flight)| {
@@ -62,7 +63,16 @@ fn final_rejections(sim: &Sim, candidate: ReplicaId) -> ReplicaSet {
             || is_in_flight(voter, candidate, Verdict::Granted)
             || [candidate, voter].into_iter().any(|node| sim.has_unfinished_work(node))
     };
-    tally.refused.without(tally.granted).iter().filter(|&voter| !may_grant(voter)).collect()
+    let is_pre_vote = sim.status(candidate).is_some_and(|status| status.role == RoleKind::Prospective);
+    // Raft sends each request once, and KRaft repeats one that gets no response.
+    let can_ask_again = |voter| {
+        sim.settings().protocol.family() == Family::KRaft
+            && sim.replica(voter).is_some()
+            && are_linked(sim, candidate, voter)
+    };
+    let has_refused = |voter| tally.refused.contains(voter) || is_pre_vote && !can_ask_again(voter);
+    let other_voters = tally.voters.all().without(tally.granted).without(ReplicaSet::only(candidate));
+    other_voters.iter().filter(|&voter| has_refused(voter) && !may_grant(voter)).collect()
 }
 
 fn are_linked(sim: &Sim, candidate: ReplicaId, voter: ReplicaId) -> bool {
@@ -183,7 +193,7 @@ pub fn candidate_status(session: &Session, id: ReplicaId) -> CandidateStatus {
         {
             proofs.unavailable_votes(id).union(proofs.voters_ahead(id))
         }
-        _ => final_rejections(sim, id),
+        _ => final_refusals(sim, id),
     };
     let leaves_majority = |lost_votes| tally.voters.is_majority(tally.voters.all().without(lost_votes));
     let proofs = is_candidate.then(|| Proofs::new(session, status.epoch));

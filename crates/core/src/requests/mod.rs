@@ -2,9 +2,11 @@
 //! has accepted and has not finished. Each says what it is waiting for, and its [`Obstacles`] say what prevents that.
 
 mod obstacles;
+mod snapshots;
 
 pub use obstacles::{AwaitedPeer, Block, Obstacle, Obstacles, PlacedObstacle, awaits_sync};
 pub(crate) use obstacles::{flight_obstacle, network_obstacle, node_obstacle};
+pub use snapshots::SnapshotTransfer;
 
 use crate::explain::{acknowledged, commits_older_by_count, reach, wiped_voters};
 use crate::milestone::{LogEntry, log_entry, uncommitted_change, uncommitted_entries};
@@ -125,6 +127,12 @@ pub fn open_requests(sim: &Sim) -> Vec<OpenRequest> {
 }
 
 impl OpenRequest {
+    /// The request that would be open if a leader were asked now to make `node` a voter.
+    pub fn addition(sim: &Sim, leader: ReplicaId, node: ReplicaId) -> Self {
+        let request = Request::Membership { old_voters: sim.voters().all() };
+        Self { request, node: leader, held_by: leader, wait: Wait::CatchUp { nodes: ReplicaSet::only(node) } }
+    }
+
     /// Whether a command asks for such a request.
     fn is_asked_by(&self, sim: &Sim, command: Command) -> bool {
         let options = |client: u8| sim.clients().get(usize::from(client)).filter(|client| client.every_us() == 0);

@@ -5,7 +5,7 @@
 //! already on its way may still get past a new fault, so it keeps the request from counting as blocked.
 
 use super::{OpenRequest, Request, Wait, committers};
-use crate::explain::{acknowledged, delivers, holders};
+use crate::explain::{Direction, acknowledged, delivers, holders, receivers};
 use crate::milestone::uncommitted_entries;
 use crate::raft::{Family, ReplicaId, ReplicaSet, Rpc, Traffic, Voters};
 use crate::sim::{DeliveryKey, Flight, Sim, WorkKind};
@@ -63,9 +63,11 @@ pub struct AwaitedPeer {
 pub enum Block {
     Paused(ReplicaId),
     StalledDisks(ReplicaSet),
-    NoMajority,
-    /// The request cannot do without these nodes.
+    NoMajority(Direction),
+    /// The request cannot do without these nodes, and messages do not get to them.
     OutOfReach(ReplicaSet),
+    /// The request cannot do without these nodes. Messages get to them, but not back.
+    Unheard(ReplicaSet),
     /// A message of this RPC is held.
     Held(Rpc),
     /// A message of this RPC is gone, and nobody will send it again.
@@ -277,19 +279,31 @@ impl<'a> Need<'a> {
         }
     }
 
+    /// Why the node cannot exchange messages with these peers, all of which it needs.
+    fn block_by(&self, peers: ReplicaSet) -> Block {
+        let unreached_peers = peers.without(receivers(self.sim, self.node));
+        if !unreached_peers.is_empty() {
+            return Block::OutOfReach(unreached_peers);
+        }
+        peers.iter().find(|&peer| self.sim.is_paused(peer)).map_or(Block::Unheard(peers), Block::Paused)
+    }
+
     fn block(&self) -> Option<Block> {
         let (sim, node) = (self.sim, self.node);
         // The target of a transfer can take over without the leader.
         if self.single_rpc == Some(Rpc::TimeoutNow) && self.peers.iter().any(|peer| self.is_travelling(peer, node)) {
             let stopped_target = self.peers_where(|peer| sim.replica(peer).is_none() || sim.is_paused(peer));
-            return (!stopped_target.is_empty()).then_some(Block::OutOfReach(stopped_target));
+            return (!stopped_target.is_empty()).then(|| self.block_by(stopped_target));
         }
         if sim.is_paused(node) {
             return Some(Block::Paused(node));
         }
         let out_of_reach = self.peers_where(|peer| peer.0 >= sim.replicas() || self.is_out_of_reach(peer));
         if self.fails_without(out_of_reach) {
-            return Some(if self.quorum.is_some() { Block::NoMajority } else { Block::OutOfReach(out_of_reach) });
+            return Some(match self.quorum {
+                Some(voters) => Block::NoMajority(Direction::to_majority(sim, node, voters)),
+                None => self.block_by(out_of_reach),
+            });
         }
         if waits_for_stalled_disk(sim, node) {
             return Some(Block::StalledDisks(ReplicaSet::only(node)));
@@ -340,7 +354,10 @@ impl Obstacles {
         let blocked_link = network_obstacle(sim, endpoints).map(|obstacle| PlacedObstacle { obstacle, endpoints });
         let pause = outage(sim, follower).filter(|placed| placed.obstacle == Obstacle::Paused);
         let Some(placed) = blocked_link.or(pause) else { return };
-        self.block.get_or_insert(Block::OutOfReach(ReplicaSet::only(follower)));
+        self.block.get_or_insert(match blocked_link {
+            Some(_) => Block::OutOfReach(ReplicaSet::only(follower)),
+            None => Block::Paused(follower),
+        });
         self.peers.retain(|peer| peer.id != follower);
         self.peers.push(AwaitedPeer { id: follower, obstacle: Some(placed) });
     }

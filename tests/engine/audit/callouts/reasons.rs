@@ -218,6 +218,16 @@ pub static ALL: &[(&str, Claim)] = &[
             && event.has_term(values[1])
             && values[0] < values[1]
     }),
+    ("I’m no longer waiting for it.", |event, _| {
+        event.got(|response| response.summary.verdict != Verdict::Request)
+            && event.is().end_offset == event.was().end_offset
+    }),
+    ("I’m no longer the leader.", |event, _| event.was().role != RoleKind::Leader),
+    ("I already know that its log matches mine up to index {n}.", |event, values| {
+        let peers = event.before.replica(event.callout.node).and_then(Replica::peers).unwrap_or_default();
+        let matched = peers.iter().find(|peer| Some(peer.id) == event.callout.peer).and_then(|peer| peer.matched);
+        matched == Some(values[0])
+    }),
     // A voter that has moved on rejects the request in its own term.
     ("It’s about the election for term {n}, but I’m already in term {n}.", |event, values| {
         event.got(|vote| u64::from(vote.summary.epoch) == values[0] || vote.summary.verdict == Verdict::Refused)

@@ -2,8 +2,8 @@
 
 use super::Check;
 use crate::audit::facts::id;
-use raftwerk::raft::{Replica, RoleKind, Verdict};
-use raftwerk::sim::{InputSource, Sim};
+use raftwerk::raft::{Replica, RoleKind, Rpc, Verdict};
+use raftwerk::sim::{InputSource, Sim, TraceEvent, TraceEventKind};
 
 /// As elsewhere, the templates say "term" for "epoch".
 pub(super) const KRAFT: &[(&str, Check)] = &[
@@ -75,6 +75,16 @@ pub(super) const KRAFT: &[(&str, Check)] = &[
                 && (before.min(after)..=before.max(after) + 1).contains(&it.n(2))
         },
     ),
+    ("{nodes} sends no BeginQuorumEpoch this time. {*}", |it| {
+        let is_announcement = |event: &TraceEvent| {
+            matches!(event.kind, TraceEventKind::Sent { summary, .. }
+                if summary.kind.rpc() == Some(Rpc::BeginQuorumEpoch) && summary.verdict == Verdict::Request)
+        };
+        it.was().role == RoleKind::Leader && !it.trace.iter().any(is_announcement)
+    }),
+    ("{nodes} accepts {n} records? from a client, up to offset {n}, and waits briefly to fill the batch.", |it| {
+        it.was().role == RoleKind::Leader && it.was().end_offset + it.n(1) <= it.n(2) + 1
+    }),
     ("{nodes} writes a batch of {n} records?, and its log end offset becomes {n}. {*}", |it| {
         it.was().end_offset + it.n(1) <= it.n(2) && it.n(2) <= it.is().end_offset
     }),

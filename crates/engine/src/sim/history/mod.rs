@@ -26,6 +26,7 @@
 use super::cluster::Sim;
 use super::command::{Command, CommandError, Placed, Plan};
 use super::trace::{Mark, MarkKind, TraceEvent, TraceEventKind};
+use crate::raft::RoleKind;
 use std::collections::VecDeque;
 use std::sync::Arc;
 
@@ -76,6 +77,13 @@ impl History {
     #[must_use]
     pub fn starting_from(sim: Sim, commands: Vec<Placed>, mut plans: Vec<Plan>) -> Self {
         plans.sort_by_key(|plan| plan.at_us);
+        // The only voter of a KRaft cluster elects itself while it starts.
+        let first_win = sim.leader().map(|(replica, epoch)| Mark {
+            step: 0,
+            at_us: 0,
+            replica,
+            kind: MarkKind::Became { role: RoleKind::Leader, epoch },
+        });
         Self {
             checkpoints: vec![Arc::new(sim.clone())],
             spacing: SPACING,
@@ -87,7 +95,7 @@ impl History {
             skipped: Vec::new(),
             furthest_step: 0,
             furthest_us: 0,
-            marks: Vec::new(),
+            marks: first_win.into_iter().collect(),
             marked_step: 0,
             committed_end: 0,
         }

@@ -61,11 +61,9 @@ impl Callout {
     pub fn by_input(session: &Session, replay: &Replay) -> Vec<Option<Self>> {
         let mut callouts: Vec<_> = replay.inputs.iter().map(|input| Self::for_input(session, input)).collect();
         let Some(node) = callouts.iter().flatten().next().map(|callout| callout.node) else { return callouts };
-        let changed_rule_prefix = label!("callout-changed-rule");
         for (callout, standard_outcome) in callouts.iter_mut().zip(standard_behaviours(session, replay, node)) {
             if let Some(callout) = callout
-                && !callout.reason.is_ignored
-                && !callout.reason.text.starts_with(&changed_rule_prefix)
+                && !callout.cites_changed_rule()
             {
                 callout.standard_outcome = standard_outcome;
             }
@@ -159,6 +157,19 @@ impl Callout {
     pub(crate) fn is_harmless_doubt(&self, sim: &Sim) -> bool {
         let offset = self.reason.entries.first().map(|&(_, offset)| offset);
         offset.is_some_and(|offset| commits::is_harmless_doubt(sim, self.node, self.outcome, offset))
+    }
+
+    fn cites_changed_rule(&self) -> bool {
+        self.reason.is_ignored || self.reason.text.starts_with(&label!("callout-changed-rule"))
+    }
+
+    /// Whether the result would mislead without its reason, because a changed rule, a lost log or a late message is
+    /// behind it.
+    pub(super) fn needs_reason(&self) -> bool {
+        self.cites_changed_rule()
+            || self.standard_outcome.is_some()
+            || self.reason.lost_log.is_some()
+            || self.outcome == Outcome::IgnoreLate
     }
 
     /// Puts the change of role, if there is one, before `result`.

@@ -7,6 +7,7 @@ use super::speaker::{Reason, Speaker, Statement};
 use crate::decision::{Compared, Decision};
 use crate::explain::entry_on;
 use crate::label;
+use crate::raft::Replica;
 use crate::raft::checks::RuleName;
 
 /// Raft's consistency check, which the follower makes (§5.3).
@@ -81,17 +82,35 @@ pub(super) fn rejection(speaker: Speaker<'_>) -> Option<Statement> {
     })
 }
 
-/// A node gets a response from an earlier term, or entries that later ones have overtaken.
+/// Why a node ignores a response.
+fn late_response_reason(speaker: Speaker<'_>) -> Option<Reason> {
+    let Decision { node, peer, check, .. } = speaker.decision;
+    let about_term = |message_id, term| {
+        Some(label!(message_id, theirs = speaker.term_text(term), own = speaker.current_term_text()?).into())
+    };
+    match check.name {
+        RuleName::CurrentElection => about_term("callout-old-election", check.number(&["term", "epoch"])?),
+        RuleName::NoProgress => {
+            let peers = speaker.sim_before.replica(*node)?.peers()?;
+            let match_index = peers.iter().find(|view| Some(view.id) == *peer)?.matched?;
+            let text = label!("callout-known-match", index = speaker.index_text(match_index.checked_sub(1)?));
+            Some(Reason { variables: vec![((*peer)?, &["matchIndex"])], ..text.into() })
+        }
+        RuleName::ExpectedResponse | RuleName::OnlyLeader => match speaker.message_term()? {
+            term if term < speaker.sim_after.status(*node)?.epoch => about_term("callout-old-response", term.into()),
+            _ if check.name == RuleName::OnlyLeader => Some(label!("callout-no-longer-leader").into()),
+            _ => Some(label!("callout-not-awaited").into()),
+        },
+        _ => about_term("callout-old-response", check.number(&["term", "epoch"])?),
+    }
+}
+
+/// A node gets a response that comes too late to matter, or entries that later ones have overtaken.
 pub(super) fn late_message(speaker: Speaker<'_>) -> Option<Statement> {
-    let check = &speaker.decision.check;
-    if check.name == RuleName::Consistency {
+    if speaker.decision.check.name == RuleName::Consistency {
         return Some((label!("callout-keep-log"), label!("callout-has-entries").into()));
     }
-    let message_id =
-        if check.name == RuleName::CurrentElection { "callout-old-election" } else { "callout-old-response" };
-    let their_term = speaker.term_text(check.number(&["term", "epoch"])?);
-    let reason = label!(message_id, theirs = their_term, own = speaker.current_term_text()?);
-    Some((label!("callout-ignore-response", node = speaker.peer_name()?), reason.into()))
+    Some((label!("callout-ignore-response", node = speaker.peer_name()?), late_response_reason(speaker)?))
 }
 
 /// A Raft leader lowers a follower's nextIndex, and retries or sends a snapshot.

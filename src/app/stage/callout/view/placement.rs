@@ -2,7 +2,8 @@
 //!
 //! A callout has one font size, nothing moves for it, and it covers nothing. It prefers few lines and the outer side of
 //! its node. If the whole text does not fit, the bubble shows only the heading. If the heading does not fit there
-//! either, the bubble is drawn further away. A narrow picture, such as a phone's, has no bubbles at all.
+//! either, the bubble is drawn further away. A callout that needs its reason is whole, or else stands in the text
+//! column. A narrow picture, such as a phone's, has no bubbles at all.
 
 use super::content::Callout;
 use crate::app::stage::cluster::view::arrows::{Arrows, Rect};
@@ -99,6 +100,9 @@ enum Fit {
 
 /// Places the callout of a running picture. `None` if that is too narrow for bubbles, or full.
 pub fn place_bubble(callout: &Callout, scene: &Scene, layout: &SceneLayout, arrows: &Arrows) -> Option<Bubble> {
+    if callout.needs_reason() {
+        return place_whole_bubble(callout, scene, layout, arrows);
+    }
     [Fit::Whole, Fit::Heading, Fit::DistantHeading, Fit::HeadingAnywhere]
         .into_iter()
         .find_map(|fit| place(callout, fit, scene, layout, arrows))

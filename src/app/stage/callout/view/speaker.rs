@@ -9,7 +9,7 @@ use crate::label;
 use crate::raft::{ReplicaId, ReplicaSet, RuleChange, Voters};
 use crate::report::wording;
 use crate::session::Session;
-use crate::sim::Sim;
+use crate::sim::{Sim, TraceEventKind};
 use crate::text::{Phrases, Terminology};
 
 /// The reason for a decision, and where the picture shows the values that the node compared.
@@ -76,6 +76,14 @@ impl Speaker<'_> {
 
     pub fn current_term_text(self) -> Option<String> {
         Some(self.term_text(self.sim_after.status(self.decision.node)?.epoch.into()))
+    }
+
+    /// The term of the message that has arrived.
+    pub fn message_term(self) -> Option<u32> {
+        self.sim_after.last_step().iter().find_map(|event| match event.kind {
+            TraceEventKind::Delivered { summary, .. } => Some(summary.epoch),
+            _ => None,
+        })
     }
 
     /// The position of an entry as the protocol counts it, such as "index 3".

@@ -120,3 +120,23 @@ fn no_line_starts_with_a_number_or_with_punctuation() {
     assert_eq!(wrap("It ends in term 3, and mine in term 4.", 6.8), ["It ends in", "term 3, and", "mine in term 4."]);
     assert_eq!(wrap("它是空的，我止于任期 3。", 4.2), ["它是空", "的，我止", "于任", "期 3。"]);
 }
+
+#[test]
+fn a_bubble_never_omits_the_changed_rule_behind_its_result() {
+    let mut shortened_count = 0;
+    for (voter, (width, height, rem)) in (1..9).flat_map(|voter| AREAS.map(|area| (voter, area))) {
+        let session = vote(9, ReplicaId(0), ReplicaId(voter));
+        let scene = scene(&session);
+        let layout = SceneLayout::new(&scene, &StageArea { width, height, rem, has_client: true }, &[]);
+        let arrows = Arrows::new(&scene, &layout, &MessageDetails::default(), 0, &Arrows::default());
+        let is_shortened = |callout: &Callout| {
+            place_bubble(callout, &scene, &layout, &arrows).is_some_and(|bubble| bubble.reason.is_empty())
+        };
+        let mut callout = Callout::for_last_event(&session).unwrap();
+        let remark = "Under the standard rules, this node would not accept the request.";
+        callout.reason.text += remark;
+        shortened_count += usize::from(is_shortened(&callout));
+        assert!(!is_shortened(&Callout { standard_outcome: Some(remark.to_owned()), ..callout }), "node {voter}");
+    }
+    assert!(shortened_count > 0, "every bubble has room for its reason");
+}

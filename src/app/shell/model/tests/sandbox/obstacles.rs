@@ -5,23 +5,23 @@ use crate::raft::{MemberChange, Rpc, StateMachineRequest};
 use crate::sim::{Command, DeliveryKey};
 
 impl Sandbox {
-    fn flight_of(&self, rpc: Rpc) -> DeliveryKey {
+    pub(super) fn flight_of(&self, rpc: Rpc) -> DeliveryKey {
         self.sim().flights().find(|(_, flight)| flight.message.summary().kind.rpc() == Some(rpc)).unwrap().0
     }
 
-    fn deliver_flight(&mut self, key: DeliveryKey) {
+    pub(super) fn deliver_flight(&mut self, key: DeliveryKey) {
         self.perform(Command::RunNow { event: (key.from, key.to, key.number, key.is_copy).into() });
     }
 
-    fn read_at(&mut self, node: u8) {
+    pub(super) fn read_at(&mut self, node: u8) {
         self.perform(Command::Ask { replica: ReplicaId(node - 1), request: StateMachineRequest::Read { key: 0 } });
     }
 
-    fn deliver_wave(&mut self) {
+    pub(super) fn deliver_wave(&mut self) {
         crate::moves::round::wave(self.sim()).into_iter().for_each(|delivery| self.perform(delivery));
     }
 
-    fn play_until(&mut self, headline: &str) {
+    pub(super) fn play_until(&mut self, headline: &str) {
         for _ in 0..200 {
             if self.headline().contains(headline) {
                 return;
@@ -36,7 +36,7 @@ impl Sandbox {
         crate::report::narration::summary::headline_with_reason(self.session()).plain(&[])
     }
 
-    fn quotation(&self) -> String {
+    pub(super) fn quotation(&self) -> String {
         self.visit.page.callout.as_ref().expect("a callout").quotation()
     }
 }

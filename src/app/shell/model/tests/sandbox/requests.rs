@@ -59,7 +59,7 @@ fn a_waiting_read_outlasts_the_next_move_and_why_names_the_partition() {
 fn a_request_in_a_cluster_without_a_majority_is_the_headline_above_the_advice() {
     for (button, text) in [
         ("Read", "The read waits. Node 1 cannot reach a majority to confirm that it is still the leader."),
-        ("Write", "x = 2 has reached 1 node. It cannot commit until 2 have it."),
+        ("Write", "x = 2 has reached 1 node. It needs 2, but node 1 cannot reach a majority."),
     ] {
         let mut sandbox = Sandbox::of_size(Family::Classic, 3);
         sandbox.click(&format!("Crash, 2, Crash, 3, {button}"));

@@ -227,7 +227,7 @@ fn a_pre_vote_that_leaves_the_leader_in_place_is_told_with_its_reason() {
     sandbox.click("Force timeout, 3, Deliver all");
     assert_eq!(sandbox.text(), "Node 3 did not win its pre-vote. The others still have a leader.");
     sandbox.click("Partition, 4, 5, Split, Force timeout, 4, Force timeout, 5, Deliver all");
-    assert_eq!(sandbox.text(), "Node 5 has 2 pre-votes. It needs 3 to start an election.");
+    assert_eq!(sandbox.text(), "Node 5 cannot win its pre-vote. It cannot reach a majority.");
 }
 
 #[test]

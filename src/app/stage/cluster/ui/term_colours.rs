@@ -1,7 +1,8 @@
 //! Gives the terms on screen different colours.
 //!
 //! Terms take the colours in turn. If a term's colour belongs to another term on screen, it borrows a free one. A term
-//! keeps its colour for as long as it is on screen, so components that Yew does not render again stay correct.
+//! keeps its colour for as long as it is among the eight most important ones on screen. A component that shows more
+//! terms takes the [`Palette`] as a property, so that Yew renders it again when that changes.
 
 use std::cell::Cell;
 
@@ -9,8 +10,8 @@ use std::cell::Cell;
 const COLOUR_COUNT: usize = 8;
 
 /// The term that has each colour.
-#[derive(Clone, Copy, Debug, Default)]
-struct Palette([Option<u32>; COLOUR_COUNT]);
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Palette([Option<u32>; COLOUR_COUNT]);
 
 thread_local! {
     static PALETTE: Cell<Palette> = Cell::default();
@@ -21,6 +22,10 @@ const fn usual_colour(term: u32) -> usize {
 }
 
 impl Palette {
+    pub fn current() -> Self {
+        PALETTE.get()
+    }
+
     fn colour(self, term: u32) -> usize {
         self.0.iter().position(|&owning_term| owning_term == Some(term)).unwrap_or_else(|| usual_colour(term))
     }

@@ -5,7 +5,7 @@ use super::legend::{appearance, mark_class, mark_name};
 use crate::app::common::ui::button::{Button, ButtonKind};
 use crate::app::common::ui::controls::click_handler;
 use crate::app::stage::cluster::model::actions::Selected;
-use crate::app::stage::cluster::ui::term_colours::term_class;
+use crate::app::stage::cluster::ui::term_colours::{Palette, term_class};
 use crate::app::stage::node_table::view::columns::{EntryShape, SlotState};
 use crate::app::stage::node_table::view::table::{Cell, CellMark, Row};
 use crate::app::stage::node_table::view::variables::{ABSENT, StateCell, fits_change};
@@ -39,6 +39,8 @@ pub struct RowProps {
     /// The index of the variable to highlight, because it decides how the node handles a message.
     pub deciding_variable: Option<usize>,
     pub style: EntryStyle,
+    /// Rows that were rendered with different palettes would give one term several colours.
+    pub palette: Palette,
     /// The number of empty columns after the last entry.
     pub spare_columns: usize,
     /// Without it, nothing can be selected.
@@ -185,7 +187,7 @@ fn snapshot_block(row: &Row, cells: &[Cell], style: EntryStyle) -> Option<Html> 
 
 #[component]
 pub fn NodeRow(
-    RowProps { row, is_active, is_referenced, deciding_variable, style, spare_columns, send }: &RowProps,
+    RowProps { row, is_active, is_referenced, deciding_variable, style, spare_columns, send, .. }: &RowProps,
 ) -> Html {
     let draw_variable = |(index, cell)| {
         let leading_class = (index < row.leading_values.len()).then_some("leading");

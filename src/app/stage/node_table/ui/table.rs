@@ -4,7 +4,7 @@ use super::row::{EntryStyle, NodeRow};
 use crate::app::common::ui::browser;
 use crate::app::common::ui::button::{Button, ButtonKind};
 use crate::app::common::ui::controls::{click_handler, scroll_into_view, use_effect_before_paint};
-use crate::app::stage::cluster::ui::term_colours::add_visible_terms;
+use crate::app::stage::cluster::ui::term_colours::{Palette, add_visible_terms};
 use crate::app::stage::node_table::view::columns::{Column, EntryShape};
 use crate::app::stage::node_table::view::table::{Heading, NodeTable, Row, heading_lines};
 use crate::app::stage::run::model::effect::Effect;
@@ -161,6 +161,7 @@ pub fn Table(props: &TableProps) -> Html {
                 is_referenced={highlights.nodes.contains(row.id)}
                 deciding_variable={deciding_variable_index}
                 {style}
+                palette={Palette::current()}
                 spare_columns={table.spare_columns}
                 send={send.clone().filter(|_| selectable_rows.contains(row.id))}
             />

@@ -31,7 +31,7 @@ test("Figure 8 takes at most 45 clicks, and each part's headline states its poin
     await tutorial.shows(page, point);
   };
   await click(...election(1), "Write", "Deliver all", "Write", "Partition", 1, 2, "Split", "Deliver all");
-  await sees(["1 1", "1 1", "1", "1", "1"], "x = 2 has reached 2 nodes. It cannot commit until 3 have it.");
+  await sees(["1 1", "1 1", "1", "1", "1"], "x = 2 has reached 2 nodes. It needs 3, but node 1 cannot reach a majority.");
 
   await click("Crash", 1, ...election(5), "Write", "Drop all");
   await sees(["1 1", "1 1", "1", "1", "1 2"], "x = 3 is only on node 5. Nodes 1 and 2 have x = 2 at the same index.");

@@ -71,7 +71,7 @@ fn change_context(session: &Session, step: u64, change: Change) -> ChangeContext
         sim.ids().filter(|&id| is_running(&id) && !sim.is_paused(id) && sim.is_voter(id)).collect();
     ChangeContext {
         quorum_size: voters.needed_with(active_voters),
-        voter_count: voters.all().len(),
+        voters: voters.all(),
         running_voter_count: active_voters.len(),
         role: changed_node(change).and_then(|id| sim.replica(id)).map(|replica| replica.status().role),
         epoch: status.map_or(0, |status| status.epoch),

@@ -135,12 +135,13 @@ fn describe(moment: &Moment<'_>, contenders: ReplicaSet) -> Option<Statement> {
     Some(Statement::new(text, focus).because(short_reason(session, &losers)))
 }
 
-/// The node that the user's last move has timed out, unless another node has changed its role then or since. The
-/// pre-votes of the others are then older news.
-fn only_new_campaigner(moment: &Moment<'_>) -> Option<ReplicaId> {
+/// The node that the user's last move has timed out in vain, unless another node has changed its role then or since.
+/// The pre-votes of the others are then older news.
+fn only_new_loser(moment: &Moment<'_>) -> Option<ReplicaId> {
     let (candidate, forced_us) = (moment.forced_candidate()?, moment.last_move()?.at_us);
     let mut new_marks = moment.session.past_marks().iter().rev().take_while(|mark| mark.at_us >= forced_us);
-    new_marks.all(|mark| mark.replica == candidate).then_some(candidate)
+    let has_lost = || !seeks_votes(moment.sim, candidate) || visible_defeat(moment.session, candidate).is_some();
+    (new_marks.all(|mark| mark.replica == candidate) && has_lost()).then_some(candidate)
 }
 
 /// An election or a pre-vote, if there is no leader or the candidates can depose it.
@@ -151,7 +152,7 @@ pub(super) fn in_progress(moment: &Moment<'_>) -> Option<Statement> {
             let statement = Statement::new(moment.phrases.split_vote(epoch), focus);
             Some(statement.because(tr!("because-split-vote")).with_lesson(moment.state.lesson()))
         }
-        ClusterState::PreVote { .. } if let Some(candidate) = only_new_campaigner(moment) => {
+        ClusterState::PreVote { .. } if let Some(candidate) = only_new_loser(moment) => {
             describe(moment, ReplicaSet::only(candidate).iter().filter(|&id| seeks_votes(moment.sim, id)).collect())
         }
         ClusterState::Asks { .. } | ClusterState::Rivals { .. } | ClusterState::PreVote { .. } => {

@@ -5,7 +5,7 @@
 //! `left` the number of voters that are running. `Terminology::pulls` is true for KRaft.
 
 use crate::explain::{Change, Direction, Reason, Write};
-use crate::raft::{ReplicaId, RoleKind};
+use crate::raft::{ReplicaId, ReplicaSet, RoleKind};
 use crate::sim::Property;
 use crate::text::{Phrases, Referent, Sentence, selectable};
 use crate::tr;
@@ -15,8 +15,7 @@ use crate::tr;
 pub struct ChangeContext {
     /// The number of votes that elect a leader.
     pub quorum_size: u32,
-    /// The number of voters.
-    pub voter_count: u32,
+    pub voters: ReplicaSet,
     /// The number of voters that are running and not paused.
     pub running_voter_count: u32,
     /// The role of the node that changed; `None` if it is not running.
@@ -89,12 +88,12 @@ impl Phrases {
     /// One short sentence about the last change, for the line below the headline.
     pub fn brief(self, change: Change, context: &ChangeContext) -> Sentence {
         let terminology = self.terminology();
-        let ChangeContext { quorum_size: need, voter_count, running_voter_count: left, role, epoch: term, .. } =
+        let ChangeContext { quorum_size: need, voters, running_voter_count: left, role, epoch: term, .. } =
             *context;
         let ChangeContext { leader, stopped_leader, write, is_connected, is_conflicting, .. } = *context;
         let term_name = |term| self.term(term);
         match change {
-            Change::Elected { .. } if voter_count == 1 => tr!(for self, "brief-elected-alone"),
+            Change::Elected { leader, .. } if voters == ReplicaSet::only(leader) => tr!(for self, "brief-elected-alone"),
             Change::Elected { leader, .. } => tr!(for self, "brief-elected", leader, need),
             Change::Campaigns(node) if context.is_forced => tr!(for self, "brief-forced-timeout", node),
             Change::Campaigns(node) => tr!(for self, "brief-timeout", node),

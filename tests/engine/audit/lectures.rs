@@ -35,7 +35,7 @@ fn each_part_of_figure_8_has_a_headline_that_states_its_point() {
         let [a, b, c] = ['a', 'b', 'c'].map(|part| headline(&lecture.figure_8(part).session));
         let [d, e] = ['d', 'e'].map(|part| headline(&lecture.clone().figure_8(part).session));
         let expected = [
-            "x = 2 has reached 2 nodes. It cannot commit until 3 have it.",
+            "x = 2 has reached 2 nodes. It needs 3, but node 1 cannot reach a majority.",
             "x = 3 is only on node 5. Nodes 1 and 2 have x = 2 at the same index.",
             "x = 2 is on a majority, but is not committed. \
              It is from an earlier term, so it must wait for the current term’s first entry.",

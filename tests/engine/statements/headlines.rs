@@ -28,7 +28,7 @@ fn headlines_count_the_right_nodes() {
             open_link(cases::LATE_SNAPSHOT),
             "Node 3 discarded the committed entry 3, leaving it on too few voters. That violates Majority Commit.",
         ),
-        (open_link(cases::LEARNERS), "x = 1 has reached 1 voter. It cannot commit until 2 have it."),
+        (open_link(cases::LEARNERS), "x = 1 has reached 1 voter. It needs 2, but node 1 cannot reach a majority."),
         (
             cases::joint_write(),
             "x = 1 has reached 1 node. It cannot commit until it reaches 1 more voter in the old configuration and 2 more in the new one.",
@@ -43,7 +43,7 @@ fn headlines_count_the_right_nodes() {
 fn a_stall_is_reported_only_after_it_has_lasted_and_also_after_rewinding() {
     let mut session = cases::leader_that_cannot_receive();
     session.run_ms(5_000);
-    let (early, before) = (session.position(), "x = 1 has reached a majority. Node 1 cannot reach a majority.");
+    let (early, before) = (session.position(), "x = 1 has reached a majority. Node 1 does not hear back from a majority.");
     assert_eq!(headline(&session), before);
     session.run_ms(2_000);
     assert_eq!(

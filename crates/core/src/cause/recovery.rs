@@ -26,9 +26,17 @@ const fn ended_faults(command: Command) -> &'static [FactorKind] {
     }
 }
 
-/// The running voters with which `node` can exchange messages. It may itself be down or paused.
-fn available_voters(sim: &Sim, node: ReplicaId, voters: Voters) -> ReplicaSet {
-    reach(sim, node, voters).iter().filter(|&id| is_running(sim, id)).collect()
+fn revives_node(repair: Command) -> bool {
+    ended_faults(repair).iter().any(|kind| matches!(kind, FactorKind::Crash | FactorKind::Pause))
+}
+
+/// The voters that a repair has made available to `node`, which may itself be down or paused.
+fn regained_voters(command: Command, [before, after]: [&Sim; 2], node: ReplicaId, voters: Voters) -> ReplicaSet {
+    let available_voters = |sim| {
+        let candidates = if revives_node(command) { voters.all() } else { reach(sim, node, voters) };
+        candidates.iter().filter(|&id| is_running(sim, id)).collect::<ReplicaSet>()
+    };
+    available_voters(after).without(available_voters(before))
 }
 
 impl Builder<'_> {
@@ -44,23 +52,26 @@ impl Builder<'_> {
         let is_repair = |placed: &&Placed| {
             (start_step..fact.step).contains(&placed.step) && !ended_faults(placed.command).is_empty()
         };
-        // Only the last return of each voter counts.
-        let mut returned_voters = ReplicaSet::default();
+        // Only the last restart or resumption of each voter counts, and only its last reconnection.
+        let (mut revived_voters, mut reconnected_voters) = (ReplicaSet::default(), ReplicaSet::default());
         for placed in self.session.commands().iter().rev().filter(is_repair).take(REPAIRS_MAX) {
-            let [before, after] =
-                [placed.step, placed.step + 1].map(|step| available_voters(&self.sim_after(step), fact.node, voters));
-            let regained_voters = after.without(before).intersection(final_voters).without(returned_voters);
-            returned_voters = returned_voters.union(regained_voters);
-            if regained_voters.is_empty() || voters.is_majority(final_voters.without(regained_voters)) {
+            let command = placed.command;
+            let [before, after] = [placed.step, placed.step + 1].map(|step| self.sim_after(step));
+            let returned_voters = if revives_node(command) { &mut revived_voters } else { &mut reconnected_voters };
+            let regained = regained_voters(command, [&before, &after], fact.node, voters)
+                .intersection(final_voters)
+                .without(*returned_voters);
+            *returned_voters = returned_voters.union(regained);
+            if regained.is_empty() || voters.is_majority(final_voters.without(regained)) {
                 continue;
             }
-            let node = node_of(placed.command);
-            self.add_link(placed.step + 1, node, Event::Other, ESSENTIAL);
-            let kinds = ended_faults(placed.command);
-            let is_of_network = !kinds.iter().any(|kind| matches!(kind, FactorKind::Crash | FactorKind::Pause));
-            self.circumstances.extend(regained_voters.iter().map(|voter| {
-                let nodes = if is_of_network { [fact.node, voter] } else { [voter; 2] };
-                Clue { kinds, nodes: Some(nodes), steps: placed.step..placed.step }
+            // A partition that replaces another is shown with its groups, as the end of that fault.
+            if !matches!(command, Command::Partition { .. }) {
+                self.add_link(placed.step + 1, node_of(command), Event::Other, ESSENTIAL);
+            }
+            self.circumstances.extend(regained.iter().map(|voter| {
+                let nodes = if revives_node(command) { [voter; 2] } else { [fact.node, voter] };
+                Clue { kinds: ended_faults(command), nodes: Some(nodes), steps: placed.step..placed.step }
             }));
         }
     }

@@ -80,7 +80,7 @@ pub(super) const KRAFT: &[(&str, Check)] = &[
             matches!(event.kind, TraceEventKind::Sent { summary, .. }
                 if summary.kind.rpc() == Some(Rpc::BeginQuorumEpoch) && summary.verdict == Verdict::Request)
         };
-        it.was().role == RoleKind::Leader && !it.trace.iter().any(is_announcement)
+        [it.was().role, it.is().role].contains(&RoleKind::Leader) && !it.trace.iter().any(is_announcement)
     }),
     ("{nodes} accepts {n} records? from a client, up to offset {n}, and waits briefly to fill the batch.", |it| {
         it.was().role == RoleKind::Leader && it.was().end_offset + it.n(1) <= it.n(2) + 1

@@ -113,11 +113,11 @@ fn check_obstacle(text: &str, start: &Session) -> Option<&'static str> {
         let tenure = history.iter().rev().take_while(|it| it.contains(&named[0])).count();
         let is_new = tenure <= history.len() - usize::try_from(start.position()).unwrap();
         ("leader", tenure > 0 && is_new == obstacle.contains("elected"))
-    } else if obstacle.contains("No node could reach") {
+    } else if obstacle.contains("No node could exchange messages") {
         ("no majority", !sim.ids().any(has_majority))
-    } else if obstacle.contains("could not reach a majority") {
+    } else if obstacle.contains("could not exchange messages with a majority") {
         ("minority", !has_majority(named[0]))
-    } else if obstacle.contains("could not reach the leader") {
+    } else if obstacle.contains("could not exchange messages with the leader") {
         ("cut off", named.iter().all(|&id| !reaches(id, sim.leader().unwrap().0)))
     } else {
         ("no leader", obstacle.contains("no leader") && leaders(sim).is_empty())

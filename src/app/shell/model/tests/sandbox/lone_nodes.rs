@@ -53,7 +53,8 @@ fn a_node_with_a_cancelled_timer_times_out_only_if_something_wakes_it() {
         };
         sandbox.click("Partition, 1, Split");
         sandbox.wait_ms(8_000);
-        assert!(!has_timed_out(&sandbox), "{family:?}");
+        // In KRaft, the node's other timers wake it.
+        assert_eq!(has_timed_out(&sandbox), family == Family::KRaft);
         sandbox.click("Heal");
         sandbox.wait_ms(4_000);
         assert!(has_timed_out(&sandbox), "{family:?}");

@@ -258,6 +258,8 @@ search-start = Search
 search-stop = Stop
 search-shrink = Shrink
 search-violated = { $property }: { $headline }
+search-found-leaderless = The cluster had no leader for at least 10 s.
+search-found-no-majority = No node can be elected.
 search-show-me = Show me
 search-failed = The search stopped unexpectedly. Try again.
 

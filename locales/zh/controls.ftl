@@ -252,6 +252,8 @@ search-start = 搜索
 search-stop = 停止
 search-shrink = 精简
 search-violated = { $property }：{ $headline }
+search-found-leaderless = 集群至少有 10 秒没有领导者。
+search-found-no-majority = 没有节点能当选。
 search-show-me = 查看
 search-failed = 搜索意外中止，请重试。
 

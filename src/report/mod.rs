@@ -22,6 +22,7 @@ pub mod outcomes;
 pub mod pending;
 pub mod refusals;
 pub mod rpc;
+pub mod search_target;
 pub mod state_table;
 pub mod stops;
 pub mod values;

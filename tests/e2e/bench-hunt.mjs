@@ -58,7 +58,7 @@ const seconds = (time) => (time === Infinity ? "too late" : `${time.toFixed(1)} 
 for (const protocol of sized(["classic", "kraft"], ["classic"])) {
   const run = new Simulation({ format: 1, protocol: { [protocol]: {} } }).link().split("#")[1];
   for (const off of rules[protocol].filter((rule) => !forProgress.includes(rule)).slice(0, sized(Infinity, 1))) {
-    const tasks = Array.from({ length: seeds }, (_, seed) => ({ run, language: "en", job: { search: { condition: null, off, is_here: false, seed: seed * 1_000_000 } } }));
+    const tasks = Array.from({ length: seeds }, (_, seed) => ({ run, language: "en", job: { search: { target: "violation", off, is_here: false, seed: seed * 1_000_000 } } }));
     const results = [];
     await Promise.all([0, 1].map(async () => { while (tasks.length > 0) results.push(await hunt(tasks.pop())); }));
     const of = (key) => median(results.map((result) => result[key]));

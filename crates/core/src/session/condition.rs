@@ -6,9 +6,10 @@
 
 use super::{Jump, Session};
 use crate::explain::{Question, QuestionAnswer, ask, has_quorum, reach};
+use crate::milestone::{LogEntry, Milestone};
 use crate::raft::{NoteCategory, Replica, ReplicaId, ReplicaSet, RoleKind, Voters};
 use crate::scenario::v1::Big;
-use crate::sim::{Mark, MarkKind, RequestResult, TraceEvent, TraceEventKind, fate};
+use crate::sim::{Mark, MarkKind, RequestResult, TraceEvent, TraceEventKind, fate, notes_of};
 use serde::{Deserialize, Deserializer, Serialize};
 
 const ANY_NODE: u8 = 0;
@@ -106,6 +107,10 @@ pub enum Condition {
     Next(Jump),
     /// At most heartbeats remain: no node will change its role, term, log or commit index by itself.
     Idle,
+    /// The last event has truncated the last copy of a write. Unlike with [`Vanished`](Self::Vanished), no duplicate of it
+    /// survives, and no client will retry it. Files and the npm package have no name for this condition.
+    #[serde(skip)]
+    WriteLost,
 }
 
 /// Reads a 64-bit number that is given as a number or as decimal text.
@@ -253,6 +258,7 @@ impl Session {
                     request.appended_at.iter().any(is_gone)
                 })
             }),
+            Condition::WriteLost => self.just_lost_write().is_some(),
             Condition::Value { node, x } => node_satisfies(node, &|id| {
                 // The listener is the state machine. Its pairs are sorted by key, and x is key 0.
                 sim.replica(id).and_then(|replica| replica.listener().map().first().copied()) == Some((0, x))
@@ -275,6 +281,20 @@ impl Session {
                     || self.position() > since_step && jump.matches_last_step(self)
             }
         }
+    }
+
+    /// The write for which [`Condition::WriteLost`] holds, or the first of several.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn just_lost_write(&self) -> Option<LogEntry> {
+        // A search asks after every event, and milestones cost far more than this test.
+        if !notes_of(self.sim().last_step()).any(|note| note.summary().category == NoteCategory::Truncation) {
+            return None;
+        }
+        self.milestones_at(self.position()).into_iter().find_map(|milestone| match milestone {
+            Milestone::Lost { writes } => writes.first().copied(),
+            _ => None,
+        })
     }
 
     /// Whether a client writes continuously, or is waiting for the result of a request.

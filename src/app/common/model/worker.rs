@@ -5,9 +5,9 @@
 
 use crate::experiment::{Design, Trial};
 use crate::outcome::Shares;
+use crate::report::search_target::SearchTarget;
 use crate::report::wording::language;
 use crate::scenario::Run;
-use crate::session::Condition;
 use crate::setup::Table;
 use serde::{Deserialize, Serialize};
 
@@ -25,9 +25,9 @@ pub struct Task {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub(crate) enum Job {
-    /// Plays random runs until one violates safety or meets `condition`, and then shrinks it. `off` names a rule to
+    /// Plays random runs until one reaches `target`, and then shrinks it. `off` names a rule to
     /// disable, and `is_here` keeps the cluster of the current run.
-    Search { condition: Option<Condition>, off: Option<String>, is_here: bool, seed: u64 },
+    Search { target: SearchTarget, off: Option<String>, is_here: bool, seed: u64 },
     /// Removes the actions that the current run does not need for its violation.
     Shrink,
     /// Searches a limited number of events for a counterexample to the rule change with this name. `quorum` has the
@@ -100,7 +100,8 @@ impl Report {
 pub struct Counterexample {
     /// The fragment of its link.
     pub link: String,
-    /// A description of the violation or the condition that the run reaches.
+    pub target: SearchTarget,
+    /// A sentence on how the run reaches that target.
     pub description: String,
     /// The number of actions in the run.
     pub action_count: usize,

@@ -21,7 +21,7 @@ use crate::cause::{Chain, Inquiry, Link, Topic};
 use crate::label;
 use crate::outcome::{NextLeaders, Outcome};
 use crate::report::outcomes::next_leader::{NextLeaderText, NodeRow};
-use crate::report::why::focus::inquire;
+use crate::report::search_target::SearchTarget;
 use crate::report::why::remarks::{cause_names, general_reason, remark};
 use crate::report::why::text::{link_sentence, question, title};
 use crate::report::wording;
@@ -74,13 +74,14 @@ fn sentences(inquiry: &Inquiry, cause_chain: &Chain, navigation: Option<(u64, &C
 pub struct CausesProps {
     /// The run, as a URL fragment.
     pub link: String,
+    pub target: SearchTarget,
 }
 
 /// The sentences alone, without controls. They explain a run that a search has found.
 #[component]
-pub fn Causes(CausesProps { link }: &CausesProps) -> Html {
-    let sentence_list = use_memo(link.clone(), |link| {
-        let inquiry = inquire(&Session::from_run(Run::from_link(link).ok()??).ok()?);
+pub fn Causes(CausesProps { link, target }: &CausesProps) -> Html {
+    let sentence_list = use_memo((link.clone(), *target), |(link, target)| {
+        let inquiry = target.inquire(&Session::from_run(Run::from_link(link).ok()??).ok()?);
         let cause_chain = inquiry.topics().into_iter().find_map(|topic| inquiry.investigate(topic))?.finish().chain;
         Some(sentences(&inquiry, &cause_chain, None))
     });

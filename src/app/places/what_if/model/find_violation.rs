@@ -3,26 +3,13 @@
 
 use crate::app::common::model::worker::{Counterexample, Job, Report, Task};
 use crate::raft::RuleChange;
+use crate::report::search_target::SearchTarget;
 use crate::scenario::Run;
-use crate::session::Condition;
-
-/// The conditions that can be searched for. `None` means a violation of any safety property.
-pub const SEARCH_CONDITIONS: [Option<Condition>; 5] = [
-    None,
-    Some(Condition::Leaders(2)),
-    // There is no leader for at least ten seconds.
-    Some(Condition::Gap { from_ms: 10_000 }),
-    // A write is lost.
-    Some(Condition::Vanished),
-    // No node can be elected.
-    Some(Condition::NoMajority),
-];
 
 /// The search options.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct SearchOptions {
-    /// The condition to search for, as an index into [`SEARCH_CONDITIONS`].
-    pub condition_index: usize,
+    pub target: SearchTarget,
     /// The name of the rule to disable or change during the search, such as `one_vote`.
     pub rule_change: Option<RuleChange>,
     /// Whether to search the current cluster instead of random ones.
@@ -32,7 +19,7 @@ pub struct SearchOptions {
 /// A message for the search. Each `f64` is the real time in milliseconds.
 #[derive(Clone, Debug)]
 pub enum FindViolationMsg {
-    /// Changes the options.
+    /// Changes the options, which discards the result of the previous ones.
     SetOptions(SearchOptions),
     /// Starts searching with this seed.
     Start(u64, f64),
@@ -77,15 +64,16 @@ impl ViolationSearch {
     pub(crate) fn handle(&mut self, msg: FindViolationMsg, run: &Run) -> Option<String> {
         let job = match msg {
             FindViolationMsg::SetOptions(options) => {
-                self.options = options;
+                if options != self.options {
+                    (self.options, self.counterexample) = (options, None);
+                }
                 return None;
             }
             FindViolationMsg::Start(seed, now_ms) => {
                 self.started_ms = now_ms;
                 self.progress = Progress::Searching { events: 0, runs: 0, events_per_second: 0.0 };
-                let SearchOptions { condition_index, rule_change, uses_current_cluster: is_here } = self.options;
-                let condition = SEARCH_CONDITIONS.get(condition_index).copied().flatten();
-                Job::Search { condition, off: rule_change.map(|change| change.name().to_owned()), is_here, seed }
+                let SearchOptions { target, rule_change, uses_current_cluster: is_here } = self.options;
+                Job::Search { target, off: rule_change.map(|change| change.name().to_owned()), is_here, seed }
             }
             FindViolationMsg::Shrink => {
                 self.progress = Progress::Shrinking;

@@ -8,6 +8,7 @@ use crate::app::stage::node_table::ui::legend::legend;
 use crate::app::stage::node_table::ui::table::Table;
 use crate::app::stage::node_table::view::run::{TableOptions, node_table};
 use crate::app::stage::still::ui::StillPicture;
+use crate::report::search_target::SearchTarget;
 use crate::scenario::Run;
 use crate::session::Session;
 use std::rc::Rc;
@@ -63,7 +64,7 @@ pub fn Evidence(EvidenceProps { run_link, children }: &EvidenceProps) -> Html {
             <div>{ cluster_picture }{ children.clone() }</div>
             <div>
                 { logs }
-                <Causes link={run_link.clone()} />
+                <Causes link={run_link.clone()} target={SearchTarget::Violation} />
             </div>
         </div>
     }

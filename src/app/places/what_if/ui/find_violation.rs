@@ -11,6 +11,7 @@ use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::ui::PanelContext;
 use crate::label;
 use crate::raft::ProtocolSettings;
+use crate::report::search_target::SearchTarget;
 use crate::report::wording::{language, rule_change_name};
 use yew::prelude::*;
 
@@ -33,7 +34,7 @@ fn select_field(label: String, options: &[String], selected: usize, is_disabled:
 /// The run that was found, and the chain of events that produces its result. `is_done` means that it is no longer
 /// being shrunk.
 pub fn found_run(counterexample: &Counterexample, is_done: bool, on_open: &Callback<String>) -> Html {
-    let Counterexample { link, description, action_count, event_count: events, .. } = counterexample;
+    let Counterexample { link, target, description, action_count, event_count: events } = counterexample;
     let size_after_shrinking = language().shrink_progress(*action_count, *events, is_done);
     let onclick = click_handler(link.clone(), on_open);
     html! {
@@ -44,7 +45,7 @@ pub fn found_run(counterexample: &Counterexample, is_done: bool, on_open: &Callb
                 <p class="do">
                     <Button kind={ButtonKind::Primary} {onclick}>{ label!("search-show-me") }</Button>
                 </p>
-                <Causes link={link.clone()} />
+                <Causes link={link.clone()} target={*target} />
             }
         </>
     }
@@ -58,19 +59,11 @@ pub fn panel(
 ) -> Html {
     let family = session.base().protocol.family();
     let on_open = &on_effect.reform(Effect::OpenExample);
-    // These are in the order of `SEARCH_CONDITIONS`.
-    let condition_labels = [
-        "search-safety-is-violated",
-        "search-there-are-two-leaders",
-        "search-leaderless",
-        "search-a-write-is-lost",
-        "search-no-node-can-be-elected",
-    ]
-    .map(|id| label!(id));
+    let target_names = SearchTarget::ALL.map(SearchTarget::name);
     let scope_labels = [label!("search-random-clusters"), label!("search-this-cluster")];
     let (options, is_running) = (search.options, search.is_running());
-    let SearchOptions { condition_index: selected_condition, rule_change, uses_current_cluster: is_this_cluster } =
-        options;
+    let SearchOptions { target, rule_change, uses_current_cluster: is_this_cluster } = options;
+    let selected_target = SearchTarget::ALL.iter().position(|&other| other == target).unwrap_or(0);
     let possible_changes = ProtocolSettings::possible_changes(family);
     let change_names: Vec<String> = std::iter::once(label!("search-none"))
         .chain(possible_changes.iter().map(|&change| rule_change_name(change)))
@@ -79,7 +72,8 @@ pub fn panel(
         .and_then(|selected| possible_changes.iter().position(|&change| change == selected))
         .map_or(0, |index| index + 1);
     let on_options = on_search.reform(FindViolationMsg::SetOptions);
-    let on_condition = on_options.reform(move |condition_index| SearchOptions { condition_index, ..options });
+    let on_target =
+        on_options.reform(move |index: usize| SearchOptions { target: SearchTarget::ALL[index], ..options });
     let on_change = on_options.reform(move |index: usize| SearchOptions {
         rule_change: index.checked_sub(1).and_then(|index| possible_changes.get(index).copied()),
         ..options
@@ -109,7 +103,7 @@ pub fn panel(
                     { found_run(counterexample, !is_running, on_open) }
                 }
             </div>
-            { select_field(label!("search-until"), &condition_labels, selected_condition, is_running, &on_condition) }
+            { select_field(label!("search-until"), &target_names, selected_target, is_running, &on_target) }
             { select_field(label!("what-if-change"), &change_names, selected_change, is_running, &on_change) }
             { select_field(label!("search-scope"), &scope_labels, usize::from(is_this_cluster), is_running, &on_scope) }
             <p class="do">

@@ -31,11 +31,15 @@ use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::view_state::{Overlay, ViewMsg};
 use crate::app::stage::saved_runs::model::current::RunsMsg;
 use crate::practice::Field;
+use crate::raft::Variant;
 use crate::scenario::Run;
 use crate::seeds::is_quick;
 use crate::session::AuthorNote;
 use crate::session::Session;
 use crate::text::current_language;
+
+/// The number that is typed into each form first. Later rounds count up from it.
+const FIRST_TEXT: usize = 987_650;
 
 /// How to open a form, the message that types a text into it, and the state from which it is drawn.
 type Case = (Vec<AppMsg>, fn(String) -> AppMsg, fn(&App) -> String);
@@ -101,13 +105,17 @@ fn forms() -> Vec<Case> {
         (
             vec![PageMsg::WhatIf(WhatIfMsg::Show(Tab::Search)).into()],
             |text| {
-                PageMsg::FindViolation(FindViolationMsg::SetOptions(SearchOptions {
-                    condition_index: text.parse().unwrap(),
-                    ..SearchOptions::default()
-                }))
-                .into()
+                // This form has only lists, so the text's last digit selects a change.
+                let index = text.parse::<usize>().unwrap() % 10;
+                let rule_change = Some(Variant::ALL[index].into());
+                let options = SearchOptions { rule_change, ..SearchOptions::default() };
+                PageMsg::FindViolation(FindViolationMsg::SetOptions(options)).into()
             },
-            |app| format!("{:?}", (app.page().what_if.tab, app.page().violation_search.options)),
+            |app| {
+                let selected = app.page().violation_search.options.rule_change;
+                let index = Variant::ALL.iter().position(|&variant| Some(variant.into()) == selected);
+                format!("{:?}", (app.page().what_if.tab, index.map(|index| FIRST_TEXT + index)))
+            },
         ),
         (
             vec![Effect::Runs(RunsMsg::OpenText(EXAMPLE.into())).into()],
@@ -175,7 +183,7 @@ fn every_form_keeps_its_content_when_the_user_returns_by_the_header_or_by_back()
             }
             open.iter().for_each(|msg| tab.send(msg.clone()));
             for round in 0..6 {
-                let text = (987_650 + round).to_string();
+                let text = (FIRST_TEXT + round).to_string();
                 tab.send(type_text(text.clone()));
                 let state = |tab: &BrowserTab| {
                     (

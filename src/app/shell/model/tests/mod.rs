@@ -36,6 +36,7 @@ mod replaced_runs;
 mod rhythm;
 mod routes;
 mod sandbox;
+mod searches;
 mod shared_screens;
 mod skips;
 mod storage;

@@ -7,9 +7,9 @@ use crate::experiment::{self, Design, Study};
 use crate::hunt::{FoundRun, RandomSearch, RunShrinker, SearchCriteria};
 use crate::outcome;
 use crate::raft::{Family, Quorum, RuleChange};
-use crate::report::narration::summary::narration;
+use crate::report::counterexample;
+use crate::report::search_target::SearchTarget;
 use crate::report::state_table::history::captioned_run;
-use crate::report::{counterexample, wording};
 use crate::scenario::link::LinkError;
 use crate::scenario::{Code, InputError, Run};
 use crate::session::Session;
@@ -22,16 +22,17 @@ pub(crate) fn run_task(task: &Task, send_report: &mut dyn FnMut(Report)) -> Resu
     let run = Run::from_link(&task.run)?.ok_or(LinkError::Damaged)?;
     let family = run.protocol.family();
     match task.job.clone() {
-        Job::Search { condition, off: disabled_rule, is_here: uses_current_cluster, seed } => {
+        Job::Search { target, off: disabled_rule, is_here: uses_current_cluster, seed } => {
             let cluster = uses_current_cluster.then_some(run);
+            let condition = target.condition();
             let criteria = SearchCriteria { cluster, family: Some(family), rule_change: disabled_rule, condition };
             let mut random_search = RandomSearch::new(criteria, seed);
             if let Some(found_run) = search(&mut random_search, u64::MAX, send_report) {
-                shrink(found_run, send_report);
+                shrink(found_run, target, send_report);
             }
         }
         Job::Shrink => match FoundRun::here(&Session::from_run(run)?) {
-            Some(found_run) => shrink(found_run, send_report),
+            Some(found_run) => shrink(found_run, SearchTarget::Violation, send_report),
             None => send_report(Report::NothingToShrink),
         },
         // Tests whether a changed rule is still safe.
@@ -74,43 +75,41 @@ fn find_counterexample(
 ) -> Result<(), InputError> {
     // Prefer a stored counterexample: it is already minimal, and random faults almost never trigger some bugs.
     if let Some(found_run) = counterexample::stored_counterexample(proposal.family(family), proposal.change) {
-        send_report(Report::Shrunk(to_counterexample(&found_run)));
+        send_report(Report::Shrunk(to_counterexample(&found_run, SearchTarget::Violation)));
         return Ok(());
     }
     let (mut random_search, events_max) = proposal.search(family)?;
     match search(&mut random_search, events_max, send_report) {
-        Some(found_run) => shrink(found_run, send_report),
+        Some(found_run) => shrink(found_run, SearchTarget::Violation, send_report),
         None => send_report(Report::NotFound { events: random_search.events(), runs: random_search.runs() }),
     }
     Ok(())
 }
 
 /// Simplifies a found run as far as possible. Reports each change in its number of actions, and the result.
-fn shrink(found_run: FoundRun, send_report: &mut dyn FnMut(Report)) {
-    send_report(Report::Shrinking(to_counterexample(&found_run)));
+fn shrink(found_run: FoundRun, target: SearchTarget, send_report: &mut dyn FnMut(Report)) {
+    send_report(Report::Shrinking(to_counterexample(&found_run, target)));
     let mut shrinker = RunShrinker::of(found_run);
     let mut action_count = shrinker.smallest().run.commands.len();
     while shrinker.step() {
         let new_action_count = shrinker.smallest().run.commands.len();
         if std::mem::replace(&mut action_count, new_action_count) != new_action_count {
-            send_report(Report::Shrinking(to_counterexample(shrinker.smallest())));
+            send_report(Report::Shrinking(to_counterexample(shrinker.smallest(), target)));
         }
     }
-    send_report(Report::Shrunk(to_counterexample(shrinker.smallest())));
+    send_report(Report::Shrunk(to_counterexample(shrinker.smallest(), target)));
 }
 
 /// A found run as the page shows it: its link, a sentence about how it ends, and its numbers of actions and events.
-fn to_counterexample(found_run: &FoundRun) -> Counterexample {
-    let run = &found_run.run;
-    let summary = Session::from_run(run.clone()).map(|session| {
-        let is_single_event = false;
-        let headline = wording::plain(&session, &narration(&session, is_single_event).headline);
-        let Some(violation) = session.sim().violations().first() else { return headline };
-        let (property, _) = wording::phrases(&session).property(violation.property);
-        crate::label!("search-violated", property = property, headline = headline)
-    });
-    let (action_count, event_count) = (run.commands.len(), run.position);
-    Counterexample { link: run.to_link(), description: summary.unwrap_or_default(), action_count, event_count }
+fn to_counterexample(FoundRun { run, .. }: &FoundRun, target: SearchTarget) -> Counterexample {
+    let heading = Session::from_run(run.clone()).ok().and_then(|session| target.heading(&session));
+    Counterexample {
+        link: run.to_link(),
+        target,
+        description: heading.unwrap_or_default(),
+        action_count: run.commands.len(),
+        event_count: run.position,
+    }
 }
 
 /// Runs the trials in slices, and reports the progress after each, until `advance` says that all are complete.

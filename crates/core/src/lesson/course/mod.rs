@@ -439,12 +439,17 @@ impl Course {
         (self.is_at_follow_up, self.skipped_chapters) = (false, 0);
     }
 
-    /// Returns to the question, or to the previous chapter.
+    /// Reopens an answered step. From an unanswered one, it returns to the step from which [`go_on`](Self::go_on) leads
+    /// here: a follow-up's chapter, or the previous chapter's follow-up, or else that chapter.
     pub fn go_back(&mut self) {
-        // An answered step reopens. An unanswered follow-up returns to its chapter, and an unanswered chapter to the
-        // previous one.
-        if self.stage == Stage::Told && !std::mem::take(&mut self.is_at_follow_up) {
-            self.go_to((0..self.step_index).rfind(|&index| !self.is_note(index)).unwrap_or(0));
+        if self.stage == Stage::Told
+            && !std::mem::take(&mut self.is_at_follow_up)
+            && let Some(previous_index) = (0..self.step_index).rfind(|&index| !self.is_note(index))
+        {
+            self.go_to(previous_index);
+            if self.precedes_follow_up() {
+                self.enter_follow_up();
+            }
         }
         self.stage = Stage::Told;
     }

@@ -367,3 +367,29 @@ fn the_lecture_of_release_1_8_keeps_its_steps() {
     assert_eq!(tab.playing().place(), (12, 30));
     assert_eq!(tab.playing().chapter(), Some(("two-leaders", 1)));
 }
+
+#[test]
+fn going_back_passes_every_question_that_going_forward_has_asked() {
+    let lessons = LESSONS.iter().filter(|lesson| !lesson.is_scenario() && lesson.is_listed());
+    let lecture = link(lessons.map(|lesson| Step::of_lesson(&lesson.name)).collect::<Vec<_>>());
+    for url in [&lecture, "?lesson=write-done"] {
+        let mut tab = BrowserTab::open(url);
+        let place = |tab: &BrowserTab| (tab.playing().chapter_index(), tab.playing().is_at_follow_up());
+        let mut places = vec![place(&tab)];
+        while !tab.playing().is_over() {
+            tab.turn(true);
+            places.push(place(&tab));
+        }
+        places.dedup();
+        assert!(places.iter().any(|&(_, is_follow_up)| is_follow_up));
+        for [expected, current] in places.array_windows().rev() {
+            let presses_max = 50;
+            for _ in 0..presses_max {
+                if place(&tab) == *current {
+                    tab.send(Effect::Lesson(LessonMsg::Back));
+                }
+            }
+            assert_eq!(place(&tab), *expected);
+        }
+    }
+}

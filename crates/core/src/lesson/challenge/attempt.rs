@@ -17,8 +17,9 @@ pub struct Attempt {
     seed: u64,
     /// The challenge with all its cases.
     full_challenge: Challenge,
-    /// Whether the student always gets the original task. Assignments that were created without cases need this.
-    ignores_cases: bool,
+    rules: AttemptRules,
+    /// Whether the student has acted or chosen a setting, in any round.
+    has_tried: bool,
     /// Selects one of [`Challenge::cases_and_seeds`].
     round: usize,
     pub help_received: Help,
@@ -27,6 +28,15 @@ pub struct Attempt {
     /// The number of the hint on display, from 1; 0 if none is shown.
     pub hint_number: usize,
     failure: Option<Failure>,
+}
+
+/// How an assignment restricts its challenges. Outside an assignment, neither applies.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct AttemptRules {
+    /// Whether the student always gets the original task. Assignments that were created without cases need this.
+    pub ignores_cases: bool,
+    /// Whether the student has to try before they can see a solution.
+    pub must_try_first: bool,
 }
 
 /// A failed attempt stays failed while the run continues. Rewinding or undoing an action reopens it.
@@ -54,7 +64,7 @@ fn checksum(session: &Session) -> u32 {
 impl Attempt {
     pub fn new(challenge: Challenge, round: usize) -> Self {
         let mut attempt = Self { full_challenge: challenge.clone(), challenge, round, ..Self::default() };
-        attempt.select_round(round, attempt.ignores_cases);
+        attempt.select_round(round, attempt.rules.ignores_cases);
         attempt
     }
 
@@ -89,17 +99,23 @@ impl Attempt {
     }
 
     /// Sets up the attempt for a student, with the help that they have had so far.
-    pub fn assign(&mut self, round: usize, ignores_cases: bool, help_received: Help) {
-        (self.ignores_cases, self.help_received) = (ignores_cases, help_received);
-        self.select_round(round, ignores_cases);
+    pub fn assign(&mut self, round: usize, rules: AttemptRules, help_received: Help) {
+        (self.rules, self.help_received, self.has_tried) = (rules, help_received, false);
+        self.select_round(round, rules.ignores_cases);
         self.skip_revealed_cases();
+    }
+
+    /// Whether the student cannot see a solution yet. A failure or a solution from an earlier visit counts as a try.
+    pub const fn withholds_solution(&self) -> bool {
+        let has_tried_before = self.help_received.failures() > 0 || !self.help_received.shown.is_empty();
+        self.rules.must_try_first && !self.has_tried && !has_tried_before
     }
 
     /// Moves on to a case whose solution has not been shown, if one is left.
     pub fn skip_revealed_cases(&mut self) {
         for _ in 0..self.full_challenge.cases.len() {
             if self.help_received.shown.contains(&self.seed) {
-                self.select_round(self.round + 1, self.ignores_cases);
+                self.select_round(self.round + 1, self.rules.ignores_cases);
             }
         }
     }
@@ -139,7 +155,7 @@ impl Attempt {
 
     /// Starts again with the next case or seed. The hint is hidden, because it could give the new case away.
     pub fn retry(&mut self) {
-        self.select_round(self.round + 1, self.ignores_cases);
+        self.select_round(self.round + 1, self.rules.ignores_cases);
         self.hint_number = 0;
         self.choose_setting(0);
     }
@@ -148,6 +164,11 @@ impl Attempt {
     pub fn restore_from(&mut self, session: &Session) {
         self.select_seed(session.base().seed);
         self.setting_index = self.challenge.setting_of(session.base()).unwrap_or(0);
+        self.note_try(session);
+    }
+
+    fn note_try(&mut self, session: &Session) {
+        self.has_tried |= self.setting_index > 0 || session.commands().iter().any(is_student_action);
     }
 
     pub fn failure(&self) -> Option<Outcome> {
@@ -168,6 +189,7 @@ impl Attempt {
     /// Evaluates the run, and returns the outcome if it is new. While the run `is_paused`, an attempt also fails if no
     /// action is left and waiting would not solve it.
     pub fn update_outcome(&mut self, session: &Session, is_paused: bool) -> Option<Outcome> {
+        self.note_try(session);
         let (position, action_count) =
             (session.position(), session.commands().iter().filter(|action| is_student_action(action)).count());
         // The attempt reopens if the student undoes an action, or rewinds to before both the failure and its obstacle.

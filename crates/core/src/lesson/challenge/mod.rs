@@ -19,7 +19,7 @@ mod obstacle;
 mod settling;
 mod tool;
 
-pub use attempt::Attempt;
+pub use attempt::{Attempt, AttemptRules};
 pub use check::Check;
 pub use help::Help;
 pub use tool::Tool;

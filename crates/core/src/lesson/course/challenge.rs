@@ -3,7 +3,7 @@
 
 use super::step::Prompt;
 use super::{Course, Stage, StudentResponse};
-use crate::lesson::challenge::{Attempt, Help, Outcome};
+use crate::lesson::challenge::{Attempt, AttemptRules, Help, Outcome};
 use crate::session::Session;
 
 impl Course {
@@ -17,18 +17,22 @@ impl Course {
         self.attempt().filter(|_| !self.is_at_follow_up && self.story().is_none())
     }
 
+    /// Whether the step is an open challenge that the student has to try before they can see its solution.
+    pub fn withholds_solution(&self) -> bool {
+        self.is_open() && self.attempt().is_some_and(Attempt::withholds_solution)
+    }
+
     pub fn attempt_mut(&mut self) -> Option<&mut Attempt> {
         if let Prompt::Challenge(attempt) = &mut self.current_step_mut().prompt { Some(attempt) } else { None }
     }
 
-    /// Sets up the lesson's challenge for a student, with the help that they have had so far. With `ignores_cases`,
-    /// they get the original task, not one of its [variations](crate::lesson::challenge::Challenge::cases).
-    pub fn assign_challenge(&mut self, ignores_cases: bool, help: Help) {
+    /// Sets up the lesson's challenge for a student, with the help that they have had so far.
+    pub fn assign_challenge(&mut self, rules: AttemptRules, help: Help) {
         if let Some(step) = self.steps.last_mut()
             && let Prompt::Challenge(attempt) = &mut step.prompt
         {
             // The lesson's variant selects the first variation and seed that the student gets.
-            attempt.assign(self.variant, ignores_cases, help);
+            attempt.assign(self.variant, rules, help);
             step.fill_role_placeholders();
         }
     }

@@ -15,7 +15,7 @@ use crate::app::places::assignments::model::help;
 use crate::app::stage::run::model::lesson_player::LessonPlayer;
 use crate::app::stage::saved_runs::model::current::Runs;
 use crate::document::encoded_run::EncodedRun;
-use crate::lesson::challenge::Attempt;
+use crate::lesson::challenge::{Attempt, AttemptRules};
 use crate::lesson::{Course, Lesson, LessonStart, StudentResponse};
 use crate::session::Session;
 
@@ -85,7 +85,11 @@ impl LessonTracker {
     pub fn assign_challenge(&self, course: &mut Course, environment: &dyn PageEnvironment) -> bool {
         let seed_before = course.attempt().map(Attempt::seed);
         let help = help::load(challenge_key(course.name()), self.owner(), environment);
-        course.assign_challenge(self.owner().is_some_and(challenges::has_fixed_challenges), help);
+        let rules = AttemptRules {
+            ignores_cases: self.owner().is_some_and(challenges::has_fixed_challenges),
+            must_try_first: self.owner().is_some(),
+        };
+        course.assign_challenge(rules, help);
         course.attempt().map(Attempt::seed) != seed_before
     }
 

@@ -1,6 +1,6 @@
 //! An attempt belongs to its lesson, to its goal, or to its assignment and student.
 
-use super::lessons::{restart, time_out};
+use super::lessons::{LESSONS, restart, time_out};
 use super::tab::BrowserTab;
 use crate::app::places::assignments::model::assignment::{Assignment, challenge_key};
 use crate::app::places::assignments::model::solve::SolveMsg;
@@ -9,11 +9,14 @@ use crate::app::places::lessons::model::message::ListMsg;
 use crate::app::shell::model::app::AppMsg;
 use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::model::places::Place;
+use crate::app::shell::model::shortcuts::{Key, Shortcut};
 use crate::app::stage::chapter::model::card::card;
+use crate::app::stage::playback::model::player::PlaybackMsg;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::lesson_player::{ChallengeMsg, LessonMsg};
 use crate::app::stage::saved_runs::model::current::RunsMsg;
 use crate::app::stage::saved_runs::model::store;
+use crate::lesson::{Course, StudentResponse};
 use crate::scenario::Chapter;
 
 const CHALLENGE: &str = "?lesson=who-leads&chapter=6";
@@ -46,6 +49,16 @@ impl BrowserTab {
 
     fn solve(&mut self) {
         [restart(4), restart(5), time_out(4)].into_iter().for_each(|msg| self.play(msg));
+    }
+
+    /// What *Just show me* does, if it is on screen.
+    fn solution_button(&self) -> Option<Effect> {
+        let card = card(self.page().context(), &self.page().source().narration().unwrap()).unwrap();
+        card.buttons.into_iter().find(|button| button.text == "Just show me").map(|button| button.effect)
+    }
+
+    fn solutions_shown(&self) -> usize {
+        self.page().lesson_player.course().and_then(Course::help).unwrap().shown.len()
     }
 
     fn credited_solutions(&self) -> usize {
@@ -254,4 +267,70 @@ fn a_reload_stays_at_the_problem_or_the_result_of_a_homework() {
         send(&mut tab, SolveMsg::Show(index));
         assert_eq!(index_after_reload(&mut tab), index);
     }
+}
+
+#[test]
+fn homework_offers_the_solution_after_an_attempt_and_counts_it() {
+    assert!(BrowserTab::open(CHALLENGE).solution_button().is_some());
+    let mut tab = BrowserTab::sandbox();
+    for id in ["ada", "bo"] {
+        tab.sign_in(7, id);
+        tab.follow(CHALLENGE);
+        tab.send(Effect::Challenge(ChallengeMsg::Hint));
+        assert!(tab.solution_button().is_none(), "{id}");
+        tab.play(time_out(1));
+        tab.reload();
+        tab.send(Effect::Challenge(ChallengeMsg::Retry));
+        tab.play(tab.solution_button().expect(id));
+
+        tab.open_assignment(7);
+        let solve_page = tab.app.place_states().assignments.solve_pages.values().next().unwrap();
+        let [hints_read, solutions_shown, _] = solve_page.work.as_ref().unwrap().help_counts[0][..] else { panic!() };
+        assert_eq!((hints_read, solutions_shown), (1, 1), "{id}");
+    }
+}
+
+#[test]
+fn no_key_or_link_shows_the_solution_of_homework_before_an_attempt() {
+    let ways: [fn(&mut BrowserTab); 3] = [
+        |tab| tab.send(AppMsg::Key(Key::Shortcut(Shortcut::Page(true)))),
+        |tab| tab.send(Effect::Lesson(LessonMsg::Guess(StudentResponse::ShowMe))),
+        |tab| tab.follow(&format!("{CHALLENGE}&play=answer")),
+    ];
+    for (number, ask) in ways.into_iter().enumerate() {
+        let mut tab = BrowserTab::sandbox();
+        tab.sign_in(7, "ada");
+        tab.follow(CHALLENGE);
+        ask(&mut tab);
+        assert_eq!((tab.solutions_shown(), tab.page().lesson_player.has_task()), (0, true), "way {number}");
+    }
+}
+
+#[test]
+fn the_prepared_actions_of_a_challenge_are_no_attempt() {
+    for lesson in LESSONS.iter().filter(|lesson| lesson.challenge.is_some()) {
+        let assignment = Assignment::new(&[], &[challenge_key(&lesson.name)], 7).unwrap();
+        let mut tab = BrowserTab::open(&format!("?assignment={}", assignment.code()));
+        for msg in [SolveMsg::EditId { typed: "ada".into(), normalised: "ada".into() }, SolveMsg::Start] {
+            tab.send(AppMsg::Assignment(AssignmentMsg::Solve(msg)));
+        }
+        tab.follow(&format!("?lesson={}&chapter={}", lesson.name, lesson.chapters.len() + 1));
+        tab.send(Effect::SkipBeats);
+        assert!(tab.solution_button().is_none(), "{}", lesson.name);
+        assert!(tab.page().lesson_player.has_task(), "{}", lesson.name);
+    }
+}
+
+#[test]
+fn running_out_of_time_is_an_attempt() {
+    let mut tab = BrowserTab::sandbox();
+    tab.sign_in(7, "ada");
+    tab.follow(CHALLENGE);
+    while tab.page().context().challenge_attempt().unwrap().failure().is_none() {
+        assert!(tab.solution_button().is_none());
+        tab.send(Effect::Playback(PlaybackMsg::Step { is_event: true }));
+    }
+    tab.send(Effect::Challenge(ChallengeMsg::Retry));
+    tab.reload();
+    assert!(tab.solution_button().is_some());
 }

@@ -524,6 +524,8 @@ impl LessonChapter<'_> {
             next_button(ButtonStyle::Secondary, label!("lessons-explore"))
         } else if course.waits_for_class() {
             next_button(ButtonStyle::Primary, label!("lessons-show-the-answer"))
+        } else if course.withholds_solution() {
+            None
         } else if course.can_reveal() {
             let reveal_msg = LessonMsg::Guess(StudentResponse::ShowMe);
             Some(button(ButtonStyle::Secondary, label!("lessons-just-show-me"), reveal_msg))

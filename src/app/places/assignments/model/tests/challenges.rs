@@ -126,7 +126,11 @@ fn plain_ids_match_a_roster_but_formulas_stay_text() {
 fn the_lecturer_sees_the_help_that_a_student_had_before_solving() {
     let assignment = Assignment::from_code("4-0000000000-000007876911-980D3C6C").unwrap();
     let [hint, retry] = [ChallengeMsg::Hint, ChallengeMsg::Retry].map(Effect::Challenge);
-    let help = [retry.clone(), hint.clone(), hint, Effect::Lesson(LessonMsg::Guess(StudentResponse::ShowMe)), retry];
+    // The case decides which nodes are running.
+    let attempt = (0..5).map(|id| Effect::Act(ClusterAction::TimeOut(ReplicaId(id))));
+    let show_solution = Effect::Lesson(LessonMsg::Guess(StudentResponse::ShowMe));
+    let help: Vec<_> =
+        [retry.clone(), hint.clone(), hint].into_iter().chain(attempt).chain([show_solution, retry]).collect();
     let storage = &mut Storage::default();
     let results = [("ada", &help[..]), ("bo", &[])].map(|(name, before)| {
         claim(&assignment, &student_id(name), "", storage);

@@ -42,6 +42,8 @@ impl RunControl<'_> {
         self.view_state.close();
         match msg {
             LessonMsg::Missing => *self.notice = Some(Notice::NoLesson),
+            // A key or a link can ask for a solution that the card does not offer yet.
+            LessonMsg::Guess(_) if self.lesson_player.course().is_some_and(Course::withholds_solution) => {}
             LessonMsg::Guess(response) => {
                 let Some(course) = &mut self.lesson_player.course else { return };
                 course.guess(response);

@@ -118,8 +118,14 @@ assignment-ask-student-about = This challenge is part of an assignment that { $i
 assignment-continue-as = Continue as { $id }
 assignment-only-practise = Just practise
 assignment-review-lessons = Lessons for your mistakes
+assignment-problem-numbers = { $count ->
+        [one] Problem
+       *[other] Problems
+    } { $numbers }
 assignment-answers = Answers
 assignment-plain-csv = CSV with plain ids
+assignment-download-list = Download this list
+assignment-plain-list = List with plain ids
 assignment-unknown-challenge = This version of Raftwerk does not have one of the assignment’s challenges, so it cannot show or grade it. Reload the page while online and accept the update.
 assignment-decisions = Correct decisions (%)
 assignment-hints = Hints read

@@ -40,15 +40,10 @@ impl Problem {
     /// Grades an answer, which has a list of values for each [`Field`]. There is one mark for each rule, in the order
     /// of the fields, and the answer is correct if all marks are.
     ///
-    /// A [`Kind::Node`] problem is a series of questions, and each gets one mark. A wrong answer counts against the
-    /// first rule that it breaks, and a correct one counts for the rule that the question tests.
+    /// A [`Kind::Node`] problem is a series of questions, and has the marks of each of them in turn.
     pub fn marks(&self, student_answer: &[Vec<u64>]) -> Vec<Mark> {
         if self.kind == Kind::Node {
-            let mark = |(decision, student_answer): (&Self, _)| {
-                let first_mistake = decision.marks(student_answer).into_iter().find(|mark| !mark.is_correct);
-                first_mistake.unwrap_or_else(|| Mark { rule: decision.case.rule(), is_correct: true })
-            };
-            return self.split_answer(student_answer).map(mark).collect();
+            return self.split_answer(student_answer).flat_map(|(decision, answer)| decision.marks(answer)).collect();
         }
         let (mut marks, mut is_reply_wrong) = (Vec::<Mark>::new(), false);
         for ((field, correct_answer), student_answer) in self.answer().into_iter().zip(student_answer) {

@@ -7,13 +7,13 @@
 
 use super::assignment::{Assignment, generate_problem};
 use super::challenges::is_solved;
+use super::grade::Grade;
 use super::scan::{ENTRIES_MAX, scan};
 use super::student_id::StudentId;
 use super::submission::{Submission, Unreadable, student_id_in};
 use crate::app::common::model::environment::PageEnvironment;
 use crate::label;
 use crate::lesson::Lesson;
-use crate::practice::Mark;
 use crate::scenario::plain;
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
@@ -121,8 +121,8 @@ pub struct Entry {
     /// The student, even if the rest of the result is damaged.
     pub student_id: Option<StudentId>,
     pub status: Status,
-    /// The marks of the problems graded so far. An unanswered problem has none.
-    pub marks: Vec<Vec<Mark>>,
+    /// The grades of the problems graded so far.
+    pub problem_grades: Vec<Grade>,
     /// Whether each of the challenges replayed so far is solved.
     pub challenge_grades: Vec<bool>,
 }
@@ -146,7 +146,7 @@ impl Entry {
             decoded: submission.clone().ok(),
             submission: submission.ok(),
             status,
-            marks: Vec::new(),
+            problem_grades: Vec::new(),
             challenge_grades: Vec::new(),
         }
     }
@@ -155,13 +155,13 @@ impl Entry {
     fn set_submission(&mut self, submission: Submission) {
         if self.submission.as_ref() != Some(&submission) {
             self.submission = Some(submission);
-            self.marks.clear();
+            self.problem_grades.clear();
             self.challenge_grades.clear();
         }
     }
 
     const fn graded_count(&self) -> usize {
-        self.marks.len() + self.challenge_grades.len()
+        self.problem_grades.len() + self.challenge_grades.len()
     }
 
     pub const fn is_counted(&self) -> bool {
@@ -360,11 +360,11 @@ impl Collection {
         let task_count = self.assignment.task_count();
         let ungraded_entry =
             self.entries.iter_mut().find(|entry| entry.is_scored() && entry.graded_count() < task_count);
-        let Some(Entry { submission: Some(submission), marks, challenge_grades, .. }) = ungraded_entry else {
+        let Some(Entry { submission: Some(submission), problem_grades, challenge_grades, .. }) = ungraded_entry else {
             return false;
         };
         // The problems are graded first, and then the challenges. The length of each list is the next index to grade.
-        if marks.len() == self.assignment.problem_count() {
+        if problem_grades.len() == self.assignment.problem_count() {
             challenge_grades.push(is_solved(
                 &self.assignment,
                 challenge_grades.len(),
@@ -373,12 +373,9 @@ impl Collection {
             ));
             return true;
         }
-        let grade = |given_answer: &Vec<_>| {
-            let problem = generate_problem(self.assignment.seeds(&submission.student_id)[marks.len()]);
-            if given_answer.len() == problem.answer().len() { problem.marks(given_answer) } else { Vec::new() }
-        };
-        let problem_marks = submission.answers[marks.len()].as_ref().map(grade).unwrap_or_default();
-        marks.push(problem_marks);
+        let index = problem_grades.len();
+        let grade = |answer| Grade::of(&generate_problem(self.assignment.seeds(&submission.student_id)[index]), answer);
+        problem_grades.push(submission.answers[index].as_deref().map(grade).unwrap_or_default());
         true
     }
 }

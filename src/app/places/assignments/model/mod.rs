@@ -7,6 +7,7 @@ mod checksum;
 pub mod collect;
 pub mod collection;
 pub mod create;
+pub mod grade;
 pub mod help;
 #[cfg(any(all(feature = "page", target_arch = "wasm32"), all(test, not(target_arch = "wasm32"))))]
 pub mod mail;

@@ -24,14 +24,57 @@ pub struct Report {
     pub notice_entry_indexes: Vec<usize>,
 }
 
-/// Whether a problem was answered correctly. It has a mark for each rule that it tests, or none if it is unanswered.
-fn is_correct(marks: &[Mark]) -> bool {
-    !marks.is_empty() && marks.iter().all(|mark| mark.is_correct)
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Section {
+    Notices,
+    Students,
+    Rules,
+}
+
+/// A button that downloads a table as CSV.
+pub struct Download {
+    pub text: String,
+    /// Plain ids suit a script. Otherwise they are escaped, so that a spreadsheet keeps their leading zeros.
+    pub has_plain_ids: bool,
+}
+
+impl Section {
+    /// In the order of the page. The notices come first, because they can change the grades.
+    pub const ALL: [Self; 3] = [Self::Notices, Self::Students, Self::Rules];
+
+    pub fn title(self) -> String {
+        match self {
+            Self::Notices => label!("assignment-notices"),
+            Self::Students => label!("assignment-by-student"),
+            Self::Rules => label!("assignment-by-rule"),
+        }
+    }
+
+    /// `serial` identifies the assignment.
+    pub fn file_name(self, serial: &str) -> String {
+        let content = match self {
+            Self::Notices => "notices",
+            Self::Students => "students",
+            Self::Rules => "rules",
+        };
+        format!("raftwerk-{serial}-{content}.csv")
+    }
+
+    /// The notices have buttons with other names, so that nobody takes their file for the grades.
+    pub fn downloads(self) -> Vec<Download> {
+        let escaped = |text| Download { text, has_plain_ids: false };
+        let plain = |text| Download { text, has_plain_ids: true };
+        match self {
+            Self::Notices => vec![escaped(label!("assignment-download-list")), plain(label!("assignment-plain-list"))],
+            Self::Students => vec![escaped(label!("experiment-csv")), plain(label!("assignment-plain-csv"))],
+            Self::Rules => vec![escaped(label!("experiment-csv"))],
+        }
+    }
 }
 
 impl Entry {
     fn correct_count(&self) -> usize {
-        self.marks.iter().filter(|marks| is_correct(marks)).count() + self.challenges_solved()
+        self.problem_grades.iter().filter(|grade| grade.is_correct()).count() + self.challenges_solved()
     }
 
     fn challenges_solved(&self) -> usize {
@@ -42,9 +85,10 @@ impl Entry {
         self.submission.as_ref().map_or(0, Submission::answered_count)
     }
 
-    /// The number of problems in which the student applied a rule correctly, or incorrectly.
+    /// The number of decisions in which the student applied a rule correctly, or incorrectly.
     fn mark_count(&self, rule: &'static ProtocolRule, is_correct: bool) -> usize {
-        self.marks.iter().flatten().filter(|&&mark| mark == Mark { rule, is_correct }).count()
+        let marks = self.problem_grades.iter().flat_map(|grade| &grade.marks);
+        marks.filter(|&&mark| mark == Mark { rule, is_correct }).count()
     }
 
     fn student_key(&self) -> &str {
@@ -119,8 +163,8 @@ fn table_by_student(collection: &Collection, students: &[&Entry], rules: &[&'sta
         let count_correct = |kind| {
             kinds
                 .iter()
-                .zip(&entry.marks)
-                .filter(|&(&problem_kind, marks)| problem_kind == kind && is_correct(marks))
+                .zip(&entry.problem_grades)
+                .filter(|&(&problem_kind, grade)| problem_kind == kind && grade.is_correct())
                 .count()
         };
         let missed_rule_names =
@@ -132,10 +176,8 @@ fn table_by_student(collection: &Collection, students: &[&Entry], rules: &[&'sta
         row.extend(used_kinds.iter().map(|&(kind, _)| Cell::Number(count_correct(kind))));
         // A *Play a node* problem consists of many decisions. If there are such problems, one column has the mean
         // percentage of correct decisions.
-        let percent_correct =
-            |marks: &Vec<Mark>| 100 * marks.iter().filter(|mark| mark.is_correct).count() / marks.len().max(1);
-        let node_marks = kinds.iter().zip(&entry.marks).filter(|&(&kind, _)| kind == Kind::Node);
-        let percent_sum: usize = node_marks.map(|(_, marks)| percent_correct(marks)).sum();
+        let node_grades = kinds.iter().zip(&entry.problem_grades).filter(|&(&kind, _)| kind == Kind::Node);
+        let percent_sum: usize = node_grades.map(|(_, grade)| grade.correct_decisions_percent).sum();
         row.extend(percent_sum.checked_div(node_problem_count).map(Cell::Number));
         row.extend(challenge_count.map(|_| Cell::Number(entry.challenges_solved())));
         row.extend(entry.submission.iter().flat_map(Submission::total_help).map(Cell::Number));

@@ -10,8 +10,10 @@ use super::help::HelpCounts;
 use super::student_id::StudentId;
 use super::submission::{Submission, decode_answer, encode_answer, hex};
 use crate::app::common::model::environment::PageEnvironment;
+use crate::app::places::practice::model::progress::missed_rules;
 use crate::app::places::practice::model::{AnswerMsg, Attempt};
 use crate::label;
+use crate::raft::checks::ProtocolRule;
 
 pub struct StudentWork {
     pub assignment: Assignment,
@@ -23,6 +25,13 @@ pub struct StudentWork {
     pub help_counts: Vec<HelpCounts>,
     /// Whether storage has every answer.
     pub is_saved: bool,
+}
+
+/// A rule that a student has got wrong, and the problems in which they did, counted from 1.
+#[derive(Debug, PartialEq, Eq)]
+pub struct MissedRule {
+    pub rule: &'static ProtocolRule,
+    pub problem_numbers: Vec<usize>,
 }
 
 /// The key in the tab's storage for the id of the student who is working on an assignment.
@@ -107,6 +116,21 @@ impl StudentWork {
     pub fn answered_count(&self) -> usize {
         self.attempts.iter().filter(|attempt| attempt.complete_answer().is_some()).count()
             + self.solution_links.iter().filter(|link| !link.is_empty()).count()
+    }
+
+    /// Each rule once, in the order of the first mistakes.
+    pub fn missed_rules(&self) -> Vec<MissedRule> {
+        let mut list = Vec::<MissedRule>::new();
+        for (number, attempt) in (1..).zip(&self.attempts) {
+            for rule in missed_rules(&attempt.problem, attempt.complete_answer().unwrap_or_default()) {
+                match list.iter_mut().find(|missed| missed.rule == rule) {
+                    Some(missed) if missed.problem_numbers.contains(&number) => {}
+                    Some(missed) => missed.problem_numbers.push(number),
+                    None => list.push(MissedRule { rule, problem_numbers: vec![number] }),
+                }
+            }
+        }
+        list
     }
 
     /// The text to hand in. Its introduction is for people and is not read back.

@@ -7,9 +7,8 @@ use crate::app::places::assignments::model::assignment::{Assignment, generate_pr
 use crate::app::places::assignments::model::challenges::{challenge_lesson, is_solved};
 use crate::app::places::assignments::model::help::HelpCounts;
 use crate::app::places::assignments::model::submission::Submission;
-use crate::app::places::assignments::model::work::StudentWork;
+use crate::app::places::assignments::model::work::{MissedRule, StudentWork};
 use crate::app::places::assignments::ui::challenge::{challenge_link, help_usage_text, task_text};
-use crate::app::places::practice::model::progress::missed_rules;
 use crate::app::places::practice::model::prompt::headline;
 use crate::app::places::practice::model::review::rule_name;
 use crate::app::places::practice::model::{kind_question, review};
@@ -51,19 +50,18 @@ fn challenge_list(
 /// Lists the student's challenges, and the rules that they got wrong, with links to the lessons that cover those rules.
 pub fn for_student(work: &StudentWork, lessons: &[Lesson]) -> Html {
     let href = |lesson: &Lesson, _: &str| challenge_link(work, lesson);
-    let mut mistake_rows = Vec::new();
-    for (number, attempt) in (1_usize..).zip(&work.attempts) {
-        for rule in missed_rules(&attempt.problem, attempt.complete_answer().unwrap_or_default()) {
-            let href = review::lesson(rule).map(|name| address::of(Subject::chapter(name, LessonStart::default())));
-            let position_text = label!("assignment-position", number = number, total = work.assignment.task_count());
-            mistake_rows.push(html! {
-                <li>
-                    <a {href}>{ rule_name(rule) }</a>
-                    <small>{ position_text }</small>
-                </li>
-            });
+    let mistake_row = |MissedRule { rule, problem_numbers }| {
+        let href = review::lesson(rule).map(|name| address::of(Subject::chapter(name, LessonStart::default())));
+        let join = |list, next| label!("name-list", list = list, next = next);
+        let numbers = problem_numbers.iter().map(usize::to_string).reduce(join).unwrap_or_default();
+        html! {
+            <li>
+                <a {href}>{ rule_name(rule) }</a>
+                <small>{ label!("assignment-problem-numbers", count = problem_numbers.len(), numbers = numbers) }</small>
+            </li>
         }
-    }
+    };
+    let mistake_rows: Vec<Html> = work.missed_rules().into_iter().map(mistake_row).collect();
     html! {
         <>
             { challenge_list(&work.assignment, &work.solution_links, &work.help_counts, lessons, &href) }

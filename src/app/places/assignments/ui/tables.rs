@@ -2,7 +2,7 @@
 
 use crate::app::common::ui::bridge::download;
 use crate::app::common::ui::button::{Button, ButtonSize};
-use crate::app::places::assignments::model::report::Report;
+use crate::app::places::assignments::model::report::{Download, Report, Section};
 use crate::app::places::assignments::model::table::{Cell, Table};
 use crate::label;
 use yew::prelude::*;
@@ -25,11 +25,11 @@ fn cell((column, cell): (usize, &Cell)) -> Html {
 }
 
 /// Renders one table, unless it is empty. `action_cell` renders a last cell with buttons, given a row's index.
-fn section(title: &str, file_name: &str, table: &Table, action_cell: Option<&dyn Fn(usize) -> Html>) -> Html {
+fn section(section: Section, serial: &str, table: &Table, action_cell: Option<&dyn Fn(usize) -> Html>) -> Html {
     let Some(first_row) = table.rows.first() else { return Html::default() };
-    // Plain ids suit a script. Otherwise they are escaped, so that a spreadsheet keeps their leading zeros.
-    let download_button = |text: String, has_plain_ids| {
-        let (file_name, csv) = (file_name.to_owned(), table.to_csv(has_plain_ids));
+    let title = section.title();
+    let download_button = |Download { text, has_plain_ids }| {
+        let (file_name, csv) = (section.file_name(serial), table.to_csv(has_plain_ids));
         html! {
             <Button label={format!("{text}: {title}")} onclick={move |_| download(&file_name, "text/csv", &csv)}>
                 { text.clone() }
@@ -48,12 +48,9 @@ fn section(title: &str, file_name: &str, table: &Table, action_cell: Option<&dyn
         <div class="assignment-table">
             <div class="do">
                 <h2>{ format!("{title} ({})", table.rows.len()) }</h2>
-                { download_button(label!("experiment-csv"), /* has_plain_ids */ false) }
-                if matches!(first_row[0], Cell::Id(_)) {
-                    { download_button(label!("assignment-plain-csv"), /* has_plain_ids */ true) }
-                }
+                { for section.downloads().into_iter().map(download_button) }
             </div>
-            <div role="region" aria-label={title.to_owned()} tabindex="0">
+            <div role="region" aria-label={title.clone()} tabindex="0">
                 <table class="data-table">
                     <thead>
                         <tr>
@@ -70,7 +67,6 @@ fn section(title: &str, file_name: &str, table: &Table, action_cell: Option<&dyn
 
 /// The callbacks receive the index of a collected result. `serial` identifies the assignment in file names.
 pub fn tables(report: &Report, serial: &str, on_remove: &Callback<usize>, on_open: &Callback<usize>) -> Html {
-    let file_name = |name| format!("raftwerk-{serial}-{name}.csv");
     let button = |message_id: &str, send: &Callback<usize>, index: usize| {
         let onclick = send.reform(move |_| index);
         html! { <Button size={ButtonSize::Small} {onclick}>{ label!(message_id) }</Button> }
@@ -86,20 +82,16 @@ pub fn tables(report: &Report, serial: &str, on_remove: &Callback<usize>, on_ope
             </td>
         }
     };
-    let notices_heading = label!("assignment-notices");
-    html! {
-        <>
-            { section(&notices_heading, &file_name("notices"), &report.notice_table, Some(&notice_actions)) }
-            if !report.student_table.rows.is_empty() {
-                { section(
-                    &label!("assignment-by-student"),
-                    &file_name("students"),
-                    &report.student_table,
-                    Some(&student_actions),
-                ) }
-                { section(&label!("assignment-by-rule"), &file_name("rules"), &report.rule_table, None) }
+    let table = |name: Section| match name {
+        Section::Notices => section(name, serial, &report.notice_table, Some(&notice_actions)),
+        Section::Students => section(name, serial, &report.student_table, Some(&student_actions)),
+        Section::Rules if report.student_table.rows.is_empty() => Html::default(),
+        Section::Rules => html! {
+            <>
+                { section(name, serial, &report.rule_table, None) }
                 <p class="note">{ label!("assignment-rules-note") }</p>
-            }
-        </>
-    }
+            </>
+        },
+    };
+    Section::ALL.into_iter().map(table).collect()
 }

@@ -2,7 +2,9 @@
 
 use super::super::assignment::Assignment;
 use super::super::collection::{Collection, Content, Status};
-use super::super::report::Report;
+use super::super::create::{CreateForm, CreateMsg};
+use super::super::pages::AssignmentPage;
+use super::super::report::{Report, Section};
 use super::super::scan::{ENTRIES_MAX, scan};
 use super::super::submission::Submission;
 use super::super::table::{Cell, Table};
@@ -256,4 +258,20 @@ fn files_that_were_joined_after_one_in_utf_16_lose_no_result() {
     assert_eq!(ids(&collection), ["ann", "bob", "cy"]);
     let statuses: Vec<_> = collection.entries.iter().map(|entry| entry.status).collect();
     assert_eq!(statuses, [Status::Counted, Status::Counted, Status::Damaged]);
+}
+
+#[test]
+fn the_students_link_leads_to_the_results_when_it_is_copied_from_a_sentence() {
+    let link = format!("https://example.org/?title=Week+3&assignment={}", small().code());
+    for text in [format!("{link}."), format!("<{link}>"), format!("({link}),")] {
+        let mut form = CreateForm { link: text.clone(), ..CreateForm::default() };
+        let page = form.update(CreateMsg::Collect, &mut Storage::default());
+        assert_eq!(page, Some(AssignmentPage::Collect(small(), "Week 3".into())), "{text}");
+    }
+}
+
+#[test]
+fn the_first_button_that_names_a_csv_file_downloads_the_grades() {
+    let names_csv = |section: &Section| section.downloads().iter().any(|download| download.text.contains("CSV"));
+    assert_eq!(Section::ALL.into_iter().find(names_csv), Some(Section::Students));
 }

@@ -5,6 +5,7 @@ mod collecting;
 mod failures;
 mod formats;
 mod mail;
+mod mistakes;
 mod solving;
 
 use super::assignment::{Assignment, generate_problem};

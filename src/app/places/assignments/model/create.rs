@@ -81,7 +81,10 @@ impl CreateForm {
 
 /// The lecturer's page of the assignment in a link. The error is a message for the user.
 fn collect_page(link: &str) -> Result<AssignmentPage, String> {
-    match AssignmentPage::from_subject(&Route::parse(link.trim()).subject).transpose()? {
+    // The link ends in its checksum, so what follows is punctuation. `repairQuery` in `www/early.js` removes that from
+    // the links that the page opens, but does not see this field.
+    let link = link.trim_end_matches(|character: char| !character.is_alphanumeric());
+    match AssignmentPage::from_subject(&Route::parse(link).subject).transpose()? {
         Some(AssignmentPage::Solve(assignment, title) | AssignmentPage::Collect(assignment, title)) => {
             Ok(AssignmentPage::Collect(assignment, title))
         }

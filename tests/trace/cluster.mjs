@@ -9,7 +9,7 @@ import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 
-/** @typedef {{ name: string, log: string, ports: number[], process?: import("node:child_process").ChildProcess, exited?: Promise<unknown> }} Server */
+/** @typedef {{ name: string, log: string, ports: number[], isFrozen?: boolean, process?: import("node:child_process").ChildProcess, exited?: Promise<unknown> }} Server */
 
 /**
  * Servers run in another folder, so a relative path must be resolved.
@@ -86,7 +86,11 @@ export class Cluster {
   }
 
   get running() {
-    return this.servers.filter((server) => server.process);
+    return this.servers.filter((server) => server.process && !server.isFrozen);
+  }
+
+  get stopped() {
+    return this.servers.filter((server) => !server.process);
   }
 
   /** @param {string} text */
@@ -119,12 +123,28 @@ export class Cluster {
     await server.exited;
   }
 
-  /** Kills the servers, deletes their data, and removes its path from the logs. */
+  /** @param {Server} server */
+  freeze(server) {
+    this.record(`SIGSTOP ${server.name}`);
+    server.process?.kill("SIGSTOP");
+    server.isFrozen = true;
+  }
+
+  resumeFrozen() {
+    for (const server of this.servers.filter(({ isFrozen }) => isFrozen)) {
+      this.record(`SIGCONT ${server.name}`);
+      server.process?.kill("SIGCONT");
+      server.isFrozen = false;
+    }
+  }
+
+  /** Saves the logs as they are now, without the path of the data. Then kills the servers, and deletes their data. */
   async close() {
-    await Promise.all(this.running.map((server) => this.stop(server, "SIGKILL")));
-    rmSync(this.data, { recursive: true });
-    for (const { log } of this.servers) writeFileSync(log, readFileSync(log, "utf8").replaceAll(this.data, "/data"));
+    const texts = this.servers.map(({ log }) => readFileSync(log, "utf8").replaceAll(this.data, "/data"));
     writeFileSync(join(this.out, "truth.txt"), this.#truth.join(""));
+    await Promise.all(this.servers.map((server) => this.stop(server, "SIGKILL")));
+    rmSync(this.data, { recursive: true });
+    for (const [index, { log }] of this.servers.entries()) writeFileSync(log, texts[index]);
   }
 
   /**

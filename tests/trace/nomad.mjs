@@ -11,7 +11,7 @@ const status = async (server) => (await call(server.ports[0], "GET", "v1/agent/s
 
 /**
  * @param {import("./cluster.mjs").Cluster} cluster
- * @returns {import("./real-hashicorp.mjs").Product}
+ * @returns {import("./hashicorp.mjs").Product}
  */
 export const nomad = (cluster) => ({
   command: "agent",
@@ -33,7 +33,7 @@ export const nomad = (cluster) => ({
       },
       server: {
         enabled: true,
-        bootstrap_expect: 3,
+        bootstrap_expect: cluster.servers.length,
         num_schedulers: 1,
         server_join: { retry_join: cluster.servers.map(({ ports }) => `127.0.0.1:${ports[2]}`), retry_interval: "1s" },
       },
@@ -45,7 +45,7 @@ export const nomad = (cluster) => ({
   term: async (leader) => Number((await status(leader)).term),
   async assertHealthy(leader) {
     const { Servers } = await call(leader.ports[0], "GET", "v1/operator/autopilot/health");
-    assert.equal(Servers.filter((/** @type {any} */ it) => it.Voter && it.Healthy).length, 3);
+    assert.equal(Servers.filter((/** @type {any} */ it) => it.Voter && it.Healthy).length, cluster.servers.length);
   },
   async transfer(leader) {
     const successor = cluster.running.find((server) => server !== leader);

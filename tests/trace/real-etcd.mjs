@@ -4,12 +4,10 @@
 //   node tests/trace/real-etcd.mjs --out FOLDER [--etcd PATH] [--raftwerk PATH] [-- ETCD_FLAGS...]
 
 import assert from "node:assert/strict";
-import { execFileSync } from "node:child_process";
 import { setTimeout as sleep } from "node:timers/promises";
 import { parseArgs } from "node:util";
-import { call, Cluster, located, retry } from "./cluster.mjs";
-
-/** @typedef {import("./cluster.mjs").Server} Server */
+import { Cluster, located, retry } from "./cluster.mjs";
+import { Etcd, peerUrl } from "./etcd.mjs";
 
 const { values: options, positionals: flags } = parseArgs({
   allowPositionals: true,
@@ -20,68 +18,34 @@ const { values: options, positionals: flags } = parseArgs({
   },
 });
 assert.ok(options.out, "--out FOLDER is required");
-const etcd = located(options.etcd);
-const [version, minor] = execFileSync(etcd, ["--version"], { encoding: "utf8" }).match(/3\.(\d+)\.\d+/) ?? [];
-const api = { 1: "v3alpha", 2: "v3alpha", 3: "v3beta" }[Number(minor)] ?? "v3";
 
 const cluster = await Cluster.create(options.out, 4, 2);
+const etcd = new Etcd(cluster, located(options.etcd), flags);
 /** @type {{ term: number, leader: string, cause: string }[]} */
 const reported = [];
 
-/** @param {Server} member */
-const peerUrl = (member) => `http://127.0.0.1:${member.ports[1]}`;
-
-/** @type {(member: Server, path: string, body?: object) => Promise<any>} */
-const post = (member, path, body = {}) => call(member.ports[0], "POST", `${api}/${path}`, { body });
-
-/**
- * @param {Server} member
- * @param {Server[]} members
- * @param {"new" | "existing"} state
- */
-function start(member, members, state) {
-  const clientUrl = `http://127.0.0.1:${member.ports[0]}`;
-  cluster.start(member, etcd, [
-    `--name=${member.name}`,
-    `--data-dir=${member.name}`,
-    `--listen-peer-urls=${peerUrl(member)}`,
-    `--initial-advertise-peer-urls=${peerUrl(member)}`,
-    `--listen-client-urls=${clientUrl}`,
-    `--advertise-client-urls=${clientUrl}`,
-    `--initial-cluster=${members.map((it) => `${it.name}=${peerUrl(it)}`)}`,
-    `--initial-cluster-state=${state}`,
-    ...flags,
-  ]);
+/** @param {string} cause */
+async function awaitLeader(cause) {
+  const { server, id, term } = await retry(() => etcd.leader());
+  if (reported.at(-1)?.term !== term) {
+    reported.push({ term, leader: server.name, cause });
+    cluster.record(`  status: ${server.name} leads term ${term}`);
+  }
+  return Object.assign(server, { id });
 }
 
-/**
- * Waits until all running members name the same running leader.
- * @param {string} cause
- */
-const awaitLeader = (cause) => retry(async () => {
-  const statuses = await Promise.all(cluster.running.map((member) => post(member, "maintenance/status")));
-  const [{ leader: id, raftTerm }] = statuses;
-  const leader = cluster.running[statuses.findIndex(({ header }) => header.member_id === id)];
-  assert.ok(leader && statuses.every((status) => status.leader === id && status.raftTerm === raftTerm), "no leader");
-  if (reported.at(-1)?.term !== Number(raftTerm)) {
-    reported.push({ term: Number(raftTerm), leader: leader.name, cause });
-    cluster.record(`  status: ${leader.name} leads term ${raftTerm}`);
-  }
-  return Object.assign(leader, { id });
-});
-
-cluster.record(["etcd", version, ...flags].join(" "));
+cluster.record(["etcd", etcd.version, ...flags].join(" "));
 try {
   const [founders, newcomer] = [cluster.servers.slice(0, 3), cluster.servers[3]];
-  for (const member of founders) start(member, founders, "new");
+  for (const member of founders) etcd.start(member, founders, "new");
   const first = await awaitLeader("startup");
   await sleep(2000);
   await cluster.stop(first, "SIGKILL");
   const second = await awaitLeader("unreachable");
   cluster.record(`replace ${first.name} with n4`);
-  await retry(() => post(second, "cluster/member/remove", { ID: first.id }));
-  await retry(() => post(second, "cluster/member/add", { peerURLs: [peerUrl(newcomer)] }));
-  start(newcomer, [...cluster.running, newcomer], "existing");
+  await retry(() => etcd.post(second, "cluster/member/remove", { ID: first.id }));
+  await retry(() => etcd.post(second, "cluster/member/add", { peerURLs: [peerUrl(newcomer)] }));
+  etcd.start(newcomer, [...cluster.running, newcomer], "existing");
   await sleep(2000);
   await cluster.stop(await awaitLeader("unexpected"), "SIGTERM");
   await awaitLeader("shutdown_transfer");
@@ -91,4 +55,4 @@ try {
 
 const elections = cluster.elections(options.raftwerk);
 assert.deepEqual(elections.map(({ term, leader, cause }) => ({ term, leader, cause })), reported);
-console.log(`The table agrees with etcd ${version}.`);
+console.log(`The table agrees with etcd ${etcd.version}.`);

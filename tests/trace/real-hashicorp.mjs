@@ -4,27 +4,14 @@
 //   node tests/trace/real-hashicorp.mjs vault|nomad --out FOLDER [--json] [--program PATH] [--raftwerk PATH]
 
 import assert from "node:assert/strict";
-import { execFileSync } from "node:child_process";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { parseArgs } from "node:util";
 import { Cluster, located, retry } from "./cluster.mjs";
-import { nomad } from "./nomad.mjs";
-import { vault } from "./vault.mjs";
+import { Hashicorp } from "./hashicorp.mjs";
 
 /** @typedef {import("./cluster.mjs").Server} Server */
-
-/**
- * @typedef {object} Product
- * @property {string} command The subcommand that runs a server.
- * @property {(server: Server, isJson: boolean) => object} configuration
- * @property {(server: Server) => Promise<void>} open Lets a started server take part in the cluster.
- * @property {(server: Server) => Promise<boolean>} isLeader
- * @property {(leader: Server) => Promise<number>} term
- * @property {(leader: Server) => Promise<void>} assertHealthy All three servers must be healthy voters.
- * @property {(leader: Server) => Promise<void>} transfer
- */
 
 /**
  * @typedef {object} Outage
@@ -47,34 +34,20 @@ const { values: options, positionals: [name] } = parseArgs({
 });
 assert.ok(name === "vault" || name === "nomad", "the first argument must be vault or nomad");
 assert.ok(options.out, "--out FOLDER is required");
-const program = located(options.program ?? name);
-const env = { PATH: process.env.PATH, CHECKPOINT_DISABLE: "1" };
-const [version] = execFileSync(program, ["version"], { encoding: "utf8", env }).match(/\d+\.\d+\.\d+/) ?? [];
 
 const cluster = await Cluster.create(options.out, 3, 3);
-const product = { nomad, vault }[name](cluster);
+const system = new Hashicorp(cluster, name, located(options.program ?? name), options.json);
+const { product, version } = system;
 /** @type {Outage[]} */
 const outages = [];
 const now = () => new Date().toISOString();
 
-async function startStopped() {
-  const stopped = cluster.servers.filter((server) => !server.process);
-  for (const server of stopped) {
-    const file = `${server.name}.json`;
-    writeFileSync(join(cluster.data, file), JSON.stringify(product.configuration(server, options.json)));
-    cluster.start(server, program, [product.command, `-config=${file}`]);
-  }
-  for (const server of stopped) await product.open(server);
-}
-
 /** Waits until a server reports that it leads a term after `previousTerm`. */
-const awaitLeader = (previousTerm = 0) => retry(() => Promise.any(cluster.running.map(async (server) => {
-  assert.ok(await product.isLeader(server), "no leader");
-  const [since, term] = [now(), await product.term(server)];
-  assert.ok(term > previousTerm, "no new term");
-  cluster.record(`  status: ${server.name} leads term ${term}`);
-  return { server, term, since };
-})));
+async function awaitLeader(previousTerm = 0) {
+  const leader = await retry(() => system.leader(previousTerm));
+  cluster.record(`  status: ${leader.server.name} leads term ${leader.term}`);
+  return leader;
+}
 
 /** @param {Server} leader */
 const awaitStepDown = (leader) => retry(async () => assert.ok(!await product.isLeader(leader), "still the leader"));
@@ -100,16 +73,16 @@ const actions = {
 
 cluster.record(`${name} ${version}`);
 try {
-  await startStopped();
+  await system.startStopped();
   let leader = await awaitLeader();
   for (const [action, act] of Object.entries(actions)) {
-    await startStopped();
+    await system.startStopped();
     await retry(() => product.assertHealthy(leader.server));
     await sleep(6000);
     const earliest = now();
     await act(leader.server);
     const latest = now();
-    if (cluster.running.length < 2) await sleep(8000).then(startStopped);
+    if (cluster.running.length < 2) await sleep(8000).then(() => system.startStopped());
     leader = await awaitLeader(leader.term);
     const { server: { name, ports }, term, since } = leader;
     outages.push({ action, began: [earliest, latest], ended: since, leader: name, address: `127.0.0.1:${ports[1]}`, term });

@@ -9,7 +9,7 @@ import { call, retry } from "./cluster.mjs";
 
 /**
  * @param {import("./cluster.mjs").Cluster} cluster
- * @returns {import("./real-hashicorp.mjs").Product}
+ * @returns {import("./hashicorp.mjs").Product}
  */
 export function vault(cluster) {
   let key = "";
@@ -52,7 +52,7 @@ export function vault(cluster) {
     },
     async assertHealthy(leader) {
       const servers = Object.values(await members(leader));
-      assert.equal(servers.filter((it) => it.healthy && it.status !== "non-voter").length, 3);
+      assert.equal(servers.filter((it) => it.healthy && it.status !== "non-voter").length, cluster.servers.length);
     },
     transfer: (leader) => request(leader, "PUT", "step-down"),
   };

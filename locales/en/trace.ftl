@@ -98,6 +98,7 @@ trace-this-server = this server
 trace-other-node = another node
 trace-after-unlisted = { $cause }; earlier elections may be missing
 trace-cause-no-quorum = { $cause }; no quorum without { $nodes }
+trace-cause-unheard = { $cause }; { $leader } was not heard from again
 
 ## Report
 
@@ -128,7 +129,11 @@ trace-unattributed = { $count ->
 trace-undecodable = { $count ->
         [one] One line has
        *[other] { $count } lines have
-    } unreadable characters (first: { $place }). Names may be misread or mixed up, so the result may be wrong. Save the log as UTF-8 and import it again.
+    } unreadable characters (first: { $place }). Names may be misread and lines missed, so the result may be incomplete. Save the log as UTF-8 and import it again.
+trace-unmatched-patterns = { $count ->
+        [one] Pattern { $numbers }
+       *[other] Patterns { $numbers }
+    } matched no line. If the log has such lines, they were not checked.
 trace-failed-without-calls = { $title } failed, and none of its calls was recorded (the tester’s message: { $message }).
 trace-unnamed-test = A test
 trace-no-times = At least one file has no timestamps, so no durations are shown.
@@ -169,7 +174,8 @@ trace-last-no-lines = Its own log output is missing.
 trace-last-no-leader = No line shows it with a current leader.
 trace-last-no-campaign = No line shows it starting an election.
 trace-unchecked = Not checked
-trace-unchecked-one-leader = Cannot check for two leaders in one term: no line shows a leader’s term.
+trace-unchecked-one-leader = Cannot check for two leaders in one term: no node logs that it leads a term, and a follower’s word is not used as proof.
+trace-unchecked-conflict = The logs name different leaders of { $term }, but a follower’s word is not used as proof. To check for two leaders, import the logs of { $nodes } from that time.
 trace-unchecked-one-vote = Cannot check for double voting: no line shows a granted vote and its term.
 trace-unchecked-up-to-date = Cannot check the election restriction: the files do not record granted votes or the last entries of voters or candidates.
 trace-unchecked-persistence = Cannot check persistence: the files do not record node restarts or term numbers.

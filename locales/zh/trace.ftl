@@ -86,6 +86,7 @@ trace-this-server = 这台服务器
 trace-other-node = 另一个节点
 trace-after-unlisted = { $cause }；此前可能有选举未列出
 trace-cause-no-quorum = { $cause }；缺少 { $nodes }，达不到法定人数
+trace-cause-unheard = { $cause }；此后再没有 { $leader } 的消息
 
 ## Report
 
@@ -101,7 +102,8 @@ trace-summary = 共 { $lines } 行，已识别 { $understood } 行。
 trace-rejected = 有 { $count } 行跟踪记录无效，所以结果不完整。
 trace-between-tests = 测试之间的 { $count } 行未检查。
 trace-unattributed = 有 { $count } 行 Raft 日志无法确定来自哪个节点，已跳过（第一处：{ $place }），所以列出的原因可能不全。请把每台服务器的日志单独存成文件再导入。
-trace-undecodable = 有 { $count } 行含有无法读取的字符（第一处：{ $place }）。名称可能被读错或混淆，所以结果可能有误。请将日志另存为 UTF-8 后重新导入。
+trace-undecodable = 有 { $count } 行含有无法读取的字符（第一处：{ $place }）。名称可能被读错，有些行可能被漏掉，所以结果可能不完整。请将日志另存为 UTF-8 后重新导入。
+trace-unmatched-patterns = 有 { $count } 个模式没有匹配任何行（模式 { $numbers }）。如果日志中有这类行，它们没有被检查。
 trace-failed-without-calls = { $title } 失败，且没有记录到任何调用（测试程序的消息：{ $message }）。
 trace-unnamed-test = 一个测试
 trace-no-times = 至少有一个文件没有时间戳，因此不显示时长。
@@ -136,7 +138,8 @@ trace-last-no-lines = 缺少该节点自己输出的日志。
 trace-last-no-leader = 从日志中看不出该节点当前有领导者。
 trace-last-no-campaign = 日志中没有该节点发起选举的记录。
 trace-unchecked = 未检查
-trace-unchecked-one-leader = 无法检查同一任期是否有两个领导者：日志没有记录领导者的任期。
+trace-unchecked-one-leader = 无法检查同一任期是否有两个领导者：没有节点记录自己是某个任期的领导者，而跟随者的说法不作为证据。
+trace-unchecked-conflict = 日志中{ $term } 的领导者不止一个，但跟随者的说法不作为证据。要检查是否有两个领导者，请导入 { $nodes } 当时的日志。
 trace-unchecked-one-vote = 无法检查是否重复投票：日志中找不到注明任期的投票记录。
 trace-unchecked-up-to-date = 无法检查选举限制：文件中没有投票记录，或者看不出投票者、候选人的最后一个条目是什么。
 trace-unchecked-persistence = 无法检查持久化：缺少重启记录或任期记录。

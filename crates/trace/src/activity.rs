@@ -14,6 +14,8 @@ use std::collections::BTreeMap;
 
 /// A running voter without a leader times out within this time. etcd accepts timeouts of up to 100 s.
 pub(crate) const TIMEOUT_MAX_US: u64 = 120_000_000;
+/// A request that failed longer before a timeout does not belong to the election that timed out.
+const ELECTION_MAX_US: u64 = 10_000_000;
 
 /// An event that shows a node with a leader, which may be the node itself.
 #[derive(Clone, Copy, Debug, Serialize, Deserialize)]
@@ -96,9 +98,15 @@ pub struct Activity {
     term: Option<u32>,
     /// The last term that `leaderless` has counted.
     leaderless_term: Option<u32>,
-    /// The peers that it has logged as unreachable.
+    /// The peers to which it has no connection. Only etcd logs both the loss and the return of one.
     #[serde(skip)]
-    unreachable: ReplicaSet,
+    disconnected: ReplicaSet,
+    /// The peers that it has logged as connected. A failed health check of one may be older than the connection.
+    #[serde(skip)]
+    connected: ReplicaSet,
+    /// When a request to each peer last failed.
+    #[serde(skip)]
+    failed_requests_us: BTreeMap<ReplicaId, u64>,
     /// For hashicorp/raft: whether it has logged a pre-vote.
     #[serde(skip)]
     uses_pre_vote: bool,
@@ -164,6 +172,7 @@ impl Activity {
         (self.contact, self.timer_reset) = (Some(contact), Some(contact.event));
         (self.leaderless, self.leaderless_term, self.aborted) = (None, None, None);
         self.rejections.clear();
+        self.failed_requests_us.clear();
     }
 
     /// Records a line which shows that the node has no leader. Several lines about one term count once.
@@ -180,7 +189,7 @@ impl Activity {
     }
 
     fn start_campaign(&mut self, event_index: usize, term: Option<u32>, is_pre_vote: bool) {
-        let replies = self.unreachable.iter().map(|peer| (peer, Reply::Unreachable)).collect();
+        let replies = self.disconnected.iter().map(|peer| (peer, Reply::Unreachable)).collect();
         (self.campaign, self.timer_reset) =
             (Some(Campaign { event: event_index, term, is_pre_vote, replies }), Some(event_index));
     }
@@ -197,7 +206,6 @@ impl Activity {
     }
 
     fn record_unreachable(&mut self, peer: ReplicaId, event_index: usize) {
-        self.unreachable.insert(peer);
         // A campaign is over once the node has had a leader after it.
         let contact_event_index = self.contact.map(|contact_event_index| contact_event_index.event);
         if let Some(campaign) = self.campaign.as_mut().filter(|campaign| Some(campaign.event) >= contact_event_index) {
@@ -208,7 +216,7 @@ impl Activity {
         }
     }
 
-    fn read_note(&mut self, node: ReplicaId, note: Note, event_index: usize, term: Option<u32>) {
+    fn read_note(&mut self, node: ReplicaId, note: Note, event_index: usize, at_us: u64, term: Option<u32>) {
         // The line in which it gives up on a leader may be the only one that names it.
         match note {
             Note::Timeout { leader: Some(leader) } => {
@@ -232,15 +240,30 @@ impl Activity {
                 self.aborted = Some(event_index);
             }
             Note::LostLeader(_) => self.record_no_leader(event_index, term),
-            Note::Unreachable(peer) | Note::RequestFailed(peer) | Note::ProbeFailed(peer) => {
+            Note::ProbeFailed(peer) if self.connected.contains(peer) => {}
+            Note::Unreachable(peer) | Note::ProbeFailed(peer) => {
+                self.connected.remove(peer);
+                self.disconnected.insert(peer);
                 self.record_unreachable(peer, event_index);
             }
-            Note::Reachable(peer) => self.unreachable.remove(peer),
+            // One failed request says nothing about later campaigns.
+            Note::RequestFailed(peer) => {
+                self.failed_requests_us.insert(peer, at_us);
+                self.record_unreachable(peer, event_index);
+            }
+            Note::Reachable(peer) => {
+                self.connected.insert(peer);
+                self.disconnected.remove(peer);
+            }
             // An excerpt may lack the line in which the node became a candidate.
             Note::Timeout { .. } if self.campaign.as_ref().is_none_or(|campaign| campaign.term.is_none()) => {
                 self.start_campaign(event_index, None, false);
+                self.failed_requests_us.retain(|_, failed_us| at_us.saturating_sub(*failed_us) <= ELECTION_MAX_US);
+                if let Some(campaign) = &mut self.campaign {
+                    campaign.replies.extend(self.failed_requests_us.keys().map(|&peer| (peer, Reply::Unreachable)));
+                }
             }
-            Note::Gap => self.leaderless = None,
+            Note::Gap => (self.leaderless, self.connected, self.disconnected) = Default::default(),
             _ => {}
         }
     }
@@ -277,16 +300,16 @@ impl Activity {
         &mut self,
         format: Format,
         event_index: usize,
-        Event { node, what: event_kind, now: state, .. }: &Event,
+        Event { node, what: event_kind, now: state, at_us, .. }: &Event,
     ) {
         self.has_lines = true;
         match *event_kind {
             EventKind::Start | EventKind::Note(Note::NewServer) => {
                 (self.started, self.stopped, self.timer_reset) = (Some(event_index), None, Some(event_index));
-                (self.is_leading, self.term, self.unreachable) = (false, None, ReplicaSet::default());
+                (self.is_leading, self.term, self.connected, self.disconnected) = Default::default();
             }
             EventKind::Stop => self.stopped = Some(event_index),
-            EventKind::Note(note) => self.read_note(*node, note, event_index, state.term),
+            EventKind::Note(note) => self.read_note(*node, note, event_index, *at_us, state.term),
             _ => {}
         }
         self.observe_term(state.term, event_index);
@@ -314,15 +337,11 @@ impl Activity {
             }
             (_, leader @ Some(_)) => {
                 self.record_leader_contact(Contact { event: event_index, leader, term });
-                // Only etcd logs that a peer is reachable again.
-                if format != Format::Etcd {
-                    self.unreachable = ReplicaSet::default();
-                }
             }
             (Some(RoleKind::Unattached), _) => self.record_no_leader(event_index, term),
             // A hashicorp/raft follower does not log whether it finds a leader, so it may have one from now on.
             (Some(RoleKind::Follower), _) if format == Format::Hashicorp => {
-                (self.leaderless, self.aborted, self.unreachable) = (None, None, ReplicaSet::default());
+                (self.leaderless, self.aborted) = (None, None);
             }
             _ => {}
         }
@@ -418,7 +437,7 @@ fn read_vote(
                 reply = Reply::Undelivered;
             }
         }
-        CallStage::Response => activities[to.index()].unreachable.remove(from),
+        CallStage::Response => activities[to.index()].disconnected.remove(from),
     }
     let (peer_votes_needed, candidate) = (activities.len() / 2, &mut activities[to.index()]);
     let Some(campaign) = candidate.matching_campaign(kind, term) else { return };

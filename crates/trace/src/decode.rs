@@ -1,7 +1,7 @@
 //! Turns a byte stream into lines: gzip, byte order marks, line ends and terminal colours.
 //!
-//! A file is UTF-8, unless a byte order mark declares UTF-16. Invalid bytes become U+FFFD. No other encoding is
-//! guessed, because a wrong guess would misread the file silently.
+//! A file is UTF-8, unless a byte order mark declares UTF-16. Invalid bytes are spelled out, as in `%E9`, so that
+//! different names stay different. No other encoding is guessed, because a wrong guess would misread the file silently.
 
 use crate::error::{FileProblem, Limit};
 use crate::lazy_regex::LazyRegex;
@@ -30,13 +30,15 @@ pub(crate) struct Line<'a> {
     pub text: Cow<'a, str>,
     /// False for a last line without a line end, which may be incomplete.
     pub is_terminated: bool,
+    pub has_invalid_bytes: bool,
 }
 
 impl Line<'_> {
-    /// Whether it has a replacement character or a NUL. Text in another encoding and binary data both lead to them.
+    /// Whether it has invalid bytes, a replacement character or a NUL, as text in another encoding and binary data do.
     pub(crate) fn has_unreadable_characters(&self) -> bool {
         // 0xef is the first byte of U+FFFD.
-        memchr::memchr2(0, 0xef, self.text.as_bytes()).is_some() && self.text.contains(['\0', '\u{fffd}'])
+        self.has_invalid_bytes
+            || memchr::memchr2(0, 0xef, self.text.as_bytes()).is_some() && self.text.contains(['\0', '\u{fffd}'])
     }
 }
 
@@ -82,13 +84,21 @@ impl<'a> Lines<'a> {
         };
         let bytes = &self.buffer[self.line_start..self.line_start + line_length];
         self.line_start += line_length + usize::from(is_terminated);
-        // `from_utf8` is faster than `from_utf8_lossy` on valid text.
-        let text = match str::from_utf8(bytes) {
-            Ok(text) => strip_escapes(text),
-            Err(_) => strip_escapes(&String::from_utf8_lossy(bytes)).into_owned().into(),
+        let (text, has_invalid_bytes) = match str::from_utf8(bytes) {
+            Ok(text) => (strip_escapes(text), false),
+            Err(_) => (strip_escapes(&spell_out_invalid_bytes(bytes)).into_owned().into(), true),
         };
-        Ok(Some(Line { text, is_terminated }))
+        Ok(Some(Line { text, is_terminated, has_invalid_bytes }))
     }
+}
+
+fn spell_out_invalid_bytes(bytes: &[u8]) -> String {
+    let mut text = String::with_capacity(bytes.len());
+    for chunk in bytes.utf8_chunks() {
+        text += chunk.valid();
+        text.extend(chunk.invalid().iter().map(|byte| format!("%{byte:02X}")));
+    }
+    text
 }
 
 /// Removes terminal escape sequences, leading byte order marks, and the leading NULs that rotation by truncation

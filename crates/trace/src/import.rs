@@ -11,6 +11,7 @@ use crate::format::Format;
 use crate::line::Event;
 use crate::print_mistakes::PrintMistake;
 use crate::problem::ProblemReport;
+use crate::silence::Silences;
 use crate::test_outcome::{EmptyRun, TestOutcome};
 use raftwerk_engine::raft::ReplicaSet;
 use serde::{Deserialize, Serialize};
@@ -34,6 +35,7 @@ pub struct Trace {
     pub events: Vec<Event>,
     /// The number of events that were moved after their cause because the clocks disagree.
     pub moved: usize,
+    pub silences: Silences,
 }
 
 /// Why a cluster started a new history, in which terms may repeat. The most specific reason comes first.
@@ -123,6 +125,8 @@ pub struct Import {
     pub unattributed: Option<(usize, u32)>,
     /// Lines with characters that could not be decoded: their number, and the first one.
     pub undecodable: Option<(usize, u32)>,
+    /// The line numbers of the patterns that matched no line.
+    pub unmatched_patterns: Vec<usize>,
     /// The first rejected lines and the first unrelated ones, in order.
     pub unread: Vec<UnreadLine>,
     /// The notes in which the [recorder](crate#terms) says that it omitted output, without duplicates.

@@ -23,7 +23,7 @@
 //! | remove the log collector's envelope | `unwrap` |
 //! | read the time | `timestamp`, `clock` |
 //! | read the statement | `readers`, which produce a `parsed_line` |
-//! | use the times of unrelated lines | `process` |
+//! | use the times of unrelated lines | `process`, `silence` |
 //! | separate test runs and Raft groups | `split`, with `test_outcome` and `recording` |
 //! | count problems that cause no election | `problem_reports`, which collects each `problem` |
 //! | attribute lines to nodes | `authors`, with `sources`, `servers` and `timeline`; `nodes` |
@@ -75,6 +75,7 @@ mod rpc;
 #[cfg(test)]
 mod schema;
 mod servers;
+mod silence;
 mod sources;
 mod split;
 mod state_checker;
@@ -102,6 +103,7 @@ pub use print_mistakes::PrintMistake;
 pub use problem::{Problem, ProblemReport, SlowWrite};
 pub use read::Importer;
 pub use replay::{MessageInFlight, Replay, RoleTransition};
+pub use silence::Silences;
 pub use sources::UNNAMED_SOURCE;
 pub use state_checker::{Fault, FaultKind};
 pub use test_outcome::Ending;

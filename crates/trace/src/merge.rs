@@ -16,6 +16,7 @@ use crate::line::{Event, EventKind, Note, ReportedState};
 use crate::nodes::Nodes;
 use crate::parsed_line::{Identity, ParsedLine};
 use crate::problem_reports::ProblemReports;
+use crate::silence::{Aftermaths, Silences};
 use crate::split::{Record, SectionPart};
 use crate::test_outcome::TestOutcome;
 use crate::timestamp::Stamp;
@@ -62,6 +63,7 @@ pub(crate) fn merge(
     parts: Vec<SectionPart>,
     import: &mut Import,
     problem_reports: &mut ProblemReports,
+    aftermaths: &Aftermaths,
 ) -> Result<(), ReadError> {
     let is_untimed = |part: &SectionPart| {
         let events = || part.serialized_records().filter(|record| record.parsed_line.is_event());
@@ -76,7 +78,7 @@ pub(crate) fn merge(
         timed_parts.append(&mut untimed_parts);
     }
     let mut groups = [timed_parts, untimed_parts].into_iter().filter(|parts| !parts.is_empty());
-    groups.try_for_each(|parts| merge_parts(parts, import, problem_reports))
+    groups.try_for_each(|parts| merge_parts(parts, import, problem_reports, aftermaths))
 }
 
 fn won_terms(parts: &[SectionPart]) -> BTreeSet<u32> {
@@ -96,6 +98,7 @@ fn merge_parts(
     mut parts: Vec<SectionPart>,
     import: &mut Import,
     problem_reports: &mut ProblemReports,
+    aftermaths: &Aftermaths,
 ) -> Result<(), ReadError> {
     // Ties are broken by position, which must not depend on the order in which the files were given.
     parts.sort_by(|one, other| one.file_name.cmp(&other.file_name));
@@ -131,7 +134,7 @@ fn merge_parts(
     // Free the parsed lines before the sections take more memory.
     drop(authors);
     drop(parts);
-    let sections = clusters.into_iter().flatten().flat_map(|cluster| cluster.sections(format));
+    let sections = clusters.into_iter().flatten().flat_map(|cluster| cluster.sections(format, aftermaths));
     import.sections.extend(sections.filter(|section| !section.trace.events.is_empty()));
     Limit::Sections.check(import.sections.len()).map_err(|problem| ReadError::File { name: String::new(), problem })
 }
@@ -265,7 +268,7 @@ impl Cluster {
     }
 
     /// Interleaves the nodes' events into one section per history.
-    fn sections(mut self, format: Format) -> Vec<Section> {
+    fn sections(mut self, format: Format, aftermaths: &Aftermaths) -> Vec<Section> {
         let file_count = self.timestamps.len();
         let (clock, sequences) = self.sequences(format);
         let Self {
@@ -304,7 +307,8 @@ impl Cluster {
             add_quorum_sizes(&mut events, &quorum_by_line);
             let print_mistakes =
                 if format.is_known_system() { Vec::new() } else { print_mistakes::correct_mistakes(&mut events) };
-            let trace = Trace { format, names: nodes.names.clone(), events, moved: moved_count };
+            let silences = Silences::new(format, nodes.names.len(), &events, aftermaths);
+            let trace = Trace { format, names: nodes.names.clone(), events, moved: moved_count, silences };
             Section {
                 title: title.clone(),
                 trace,

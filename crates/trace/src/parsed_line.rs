@@ -99,7 +99,7 @@ impl ParsedLine {
         }
     }
 
-    /// Rejects an index or a node name that is too large, with a message for the user.
+    /// Rejects an index that is too large, or a node name that is too long or unreadable, with a message for the user.
     pub(crate) fn validate(self) -> Result<Self, String> {
         let (index, commit) = match self.event_kind {
             EventKind::Send(Message { index, commit, .. }) | EventKind::Receive(Message { index, commit, .. }) => {
@@ -114,11 +114,24 @@ impl ParsedLine {
             }
         }
         let names = self.peers().chain([&self.node]).chain(&self.leader).chain(self.vote.iter().flatten());
-        if names.map(String::len).max() > Some(NAME_BYTES_MAX) {
-            return Err(format!("a node name must have at most {NAME_BYTES_MAX} bytes"));
+        for name in names {
+            if name.len() > NAME_BYTES_MAX {
+                return Err(format!("a node name must have at most {NAME_BYTES_MAX} bytes"));
+            }
+            check_readable(name)?;
         }
         Ok(self)
     }
+}
+
+/// Rejects a name whose characters were lost before the import, because it may now equal another one.
+pub(crate) fn check_readable(name: &str) -> Result<(), String> {
+    if name.contains(char::REPLACEMENT_CHARACTER) {
+        return Err(format!(
+            "the name “{name:.40}” has lost characters; import the original file, or save it as UTF-8"
+        ));
+    }
+    Ok(())
 }
 
 /// The name, unless it is a common way to print "no node". Whether 0 is a node depends on the rest of the log.

@@ -30,6 +30,10 @@ pub(crate) struct ProblemReports {
     addresses: BTreeMap<String, String>,
     /// The times of the lines that do not name their node.
     timelines: BTreeMap<Product, Timelines>,
+    /// The server that last named itself in a line of the current file without a prefix.
+    last_author: Option<String>,
+    /// How often that server has changed in the current file.
+    author_changes: usize,
 }
 
 /// A log format, and for hashicorp/raft the Raft group. Several products may share a host and its journal.
@@ -45,11 +49,13 @@ fn product(format: Format, title: &str) -> Product {
 struct LineSource {
     file: String,
     origin: String,
+    /// Keeps the problems of each server apart in a file that joins their logs.
+    author_changes: usize,
 }
 
 impl LineSource {
-    fn source(&self) -> &str {
-        sources::source_key(&self.origin, &self.file)
+    fn source(&self) -> (&str, usize) {
+        (sources::source_key(&self.origin, &self.file), self.author_changes)
     }
 }
 
@@ -76,6 +82,16 @@ fn source<'a>(file: &'a str, line: &'a str) -> &'a str {
 }
 
 impl ProblemReports {
+    pub(crate) fn start_file(&mut self) {
+        (self.last_author, self.author_changes) = (None, 0);
+    }
+
+    /// Records that a hashicorp/raft server names itself in a line without a prefix.
+    pub(crate) fn record_author(&mut self, node: &str) {
+        let previous_author = self.last_author.replace(node.to_owned());
+        self.author_changes += usize::from(previous_author.is_some_and(|author| author != node));
+    }
+
     /// Counts the problem that a line states. Returns whether there is one.
     pub(crate) fn read(&mut self, file: &str, line_number: u32, line: &str) -> bool {
         // The first letter of "failed" and "rejecting" is left out, since it may be a capital.
@@ -121,9 +137,12 @@ impl ProblemReports {
             format,
             time,
         };
-        let line_source = matches!(format, Format::Etcd | Format::Hashicorp)
-            .then(|| LineSource { file: file.to_owned(), origin: origin(line).to_owned() });
-        if let (Some(LineSource { file, origin }), Some(stamp)) = (&line_source, time) {
+        let line_source = matches!(format, Format::Etcd | Format::Hashicorp).then(|| LineSource {
+            file: file.to_owned(),
+            origin: origin(line).to_owned(),
+            author_changes: self.author_changes,
+        });
+        if let (Some(LineSource { file, origin, .. }), Some(stamp)) = (&line_source, time) {
             let is_replication = problem == Problem::UnreachablePeer && !statement.as_str().ends_with("RPC");
             let claim = if is_replication { Claim::Replicates } else { Claim::None };
             let timelines = self.timelines.entry(product(format, &report.system)).or_default();
@@ -213,7 +232,7 @@ impl ProblemReports {
         let mut dropped_lines = Vec::new();
         self.reports.retain_mut(|(report, line_source)| {
             let is_same_product = product(report.format, &report.system) == product(format, section_title);
-            let Some(LineSource { file, origin }) = line_source.as_ref().filter(|_| is_same_product) else {
+            let Some(LineSource { file, origin, .. }) = line_source.as_ref().filter(|_| is_same_product) else {
                 return true;
             };
             let [first_author, last_author] = report.lines.map(|line| authors.author_of_line(file, origin, line));

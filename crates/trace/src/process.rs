@@ -2,14 +2,15 @@
 //! [reader](crate::readers) understands, and its unrelated lines.
 //!
 //! The latter matter for their times alone: they date a statement without a timestamp, and they show how long a
-//! process ran before it restarted. Most lines of a log are unrelated, so their timestamps are only compared, and are
-//! parsed when one is needed.
+//! process ran before it restarted or fell [silent](crate::silence). Most lines of a log are unrelated, so their
+//! timestamps are only compared, and are parsed when one is needed.
 
 use crate::format::Format;
 use crate::lazy_regex::LazyRegex;
 use crate::line::{EventKind, Note};
 use crate::parsed_line::ParsedLine;
 use crate::readers::Reading;
+use crate::silence::{Aftermaths, SILENCE_MIN_MS, SilenceRecorder};
 use crate::timestamp::{self, Stamp};
 use raftwerk_engine::raft::RoleKind;
 use std::collections::BTreeMap;
@@ -107,6 +108,7 @@ struct Process {
     /// its length in milliseconds. Only pauses since the latest statement qualify.
     pause: Option<(TimedLine, u64)>,
     phase: Phase,
+    silence_recorder: SilenceRecorder,
     /// A statement that waits for the next timestamp.
     undated_reading: Option<LocatedReading>,
     /// The peers to which requests have failed since its last other statement.
@@ -154,6 +156,14 @@ impl Process {
         let Some((ordinal_ms, statement_start)) = logger_time(text) else { return };
         if self.undated_reading.is_some() {
             self.release_undated(timestamp::of_line(text, statement_start), ready_readings);
+        }
+        if let Some(previous_line) = &self.last_timed_line {
+            if ordinal_ms >= previous_line.ordinal_ms + SILENCE_MIN_MS {
+                self.silence_recorder.record_gap(previous_line.stamp(), timestamp::of_line(text, statement_start));
+            } else if ordinal_ms + PAUSE_LONG_MS < previous_line.ordinal_ms {
+                // Another server's log may begin here.
+                self.silence_recorder.record_end(previous_line.stamp());
+            }
         }
         if let Some(last_timed_line) = self.last_timed_line.as_mut().filter(|_| self.phase != Phase::Starting) {
             let threshold_ms = self.pause.as_ref().map_or(0, |&(_, gap_ms)| gap_ms).clamp(PAUSE_MIN_MS, PAUSE_LONG_MS);
@@ -247,6 +257,9 @@ impl Process {
             _ => self.failing_peers.clear(),
         }
         self.release_undated(parsed_line.time, ready_readings);
+        if let Some(time) = parsed_line.time {
+            self.silence_recorder.record_statement(located_reading.line, time);
+        }
         // A panic is the end of its process, so the next timestamp is not its own.
         let is_panic = matches!(parsed_line.event_kind, EventKind::Note(Note::LogLost { .. }));
         if parsed_line.time.is_none() && self.last_timed_line.is_some() && !is_panic {
@@ -310,8 +323,11 @@ impl Processes {
         process.add(located_reading, ready_readings);
     }
 
-    pub(crate) fn finish(&mut self, ready_readings: &mut Vec<LocatedReading>) {
-        let processes = std::mem::take(self).by_origin.into_values().flat_map(BTreeMap::into_values);
-        processes.for_each(|mut process| process.release_undated(None, ready_readings));
+    pub(crate) fn finish(&mut self, ready_readings: &mut Vec<LocatedReading>, aftermaths: &mut Aftermaths) {
+        for mut process in std::mem::take(self).by_origin.into_values().flat_map(BTreeMap::into_values) {
+            process.release_undated(None, ready_readings);
+            process.silence_recorder.record_end(process.last_timed_line.as_ref().and_then(TimedLine::stamp));
+            aftermaths.extend(process.silence_recorder.aftermaths);
+        }
     }
 }

@@ -13,6 +13,8 @@ use crate::problem_reports::ProblemReports;
 use crate::process::{LocatedReading, Processes};
 use crate::readers::{Readers, Reading, recorded};
 use crate::recording::{Opening, is_recordable};
+use crate::silence::Aftermaths;
+use crate::sources::FileNames;
 use crate::split::{Record, Splitter};
 use crate::test_outcome::{EmptyRun, Ending, shortened};
 use crate::unwrap::{Unwrapped, Unwrapper, origin};
@@ -37,7 +39,9 @@ struct LineCounts {
 #[derive(Debug)]
 pub struct Importer {
     readers: Readers,
+    file_names: FileNames,
     processes: Processes,
+    aftermaths: Aftermaths,
     /// The parsed lines that `processes` has finished with, and that go to `splitter` next.
     ready_readings: Vec<LocatedReading>,
     splitter: Splitter,
@@ -69,7 +73,9 @@ impl Importer {
     pub fn new(patterns: &str) -> Result<Self, ReadError> {
         Ok(Self {
             readers: Readers::new(patterns)?,
+            file_names: FileNames::default(),
             processes: Processes::default(),
+            aftermaths: Aftermaths::new(),
             ready_readings: Vec::new(),
             splitter: Splitter::new(patterns.trim().is_empty()),
             problem_reports: ProblemReports::default(),
@@ -88,15 +94,18 @@ impl Importer {
     }
 
     /// Reads one file to its end. It may be compressed with gzip, and is UTF-8 unless a byte order mark declares
-    /// UTF-16. [`Import::undecodable`] counts the lines with invalid bytes.
+    /// UTF-16. [`Import::undecodable`] counts the lines with invalid bytes. If an earlier file had the same name, this
+    /// one gets a number, as in `raft (2).log`.
     ///
     /// # Errors
     /// [`ReadError::File`] if it cannot be read, or exceeds a [`Limit`].
     pub fn add(&mut self, name: &str, source: &mut dyn Read) -> Result<(), ReadError> {
-        self.import.files.push((name.to_owned(), self.line));
-        self.splitter.start_file(name);
+        let name = self.file_names.distinct(name);
+        self.import.files.push((name.clone(), self.line));
+        self.splitter.start_file(&name);
+        self.problem_reports.start_file();
         self.start_run();
-        self.add_lines(source).map_err(|problem| ReadError::File { name: name.to_owned(), problem })?;
+        self.add_lines(source).map_err(|problem| ReadError::File { name, problem })?;
         if self.splitter.has_too_many_nodes { Err(ReadError::TooManyNodes) } else { Ok(()) }
     }
 
@@ -132,7 +141,7 @@ impl Importer {
         if let (Some(start_line), Unwrapped::Batch(entries)) = (record_start, unwrapper.finish()) {
             self.add_batch(start_line, entries)?;
         }
-        self.processes.finish(&mut self.ready_readings);
+        self.processes.finish(&mut self.ready_readings, &mut self.aftermaths);
         self.split_ready_readings()?;
         self.splitter.end_file();
         Ok(())
@@ -142,7 +151,11 @@ impl Importer {
     fn add_batch(&mut self, start_line: u32, entries: Vec<String>) -> Result<(), FileProblem> {
         for (entry, line_number) in entries.into_iter().zip(start_line..) {
             self.line = self.line.max(line_number);
-            self.add_line(line_number, &Line { text: entry.into(), is_terminated: true }, false)?;
+            self.add_line(
+                line_number,
+                &Line { text: entry.into(), is_terminated: true, has_invalid_bytes: false },
+                false,
+            )?;
         }
         Ok(())
     }
@@ -302,6 +315,10 @@ impl Importer {
                 may_lack_end: !line.is_terminated && text.ends_with(|character: char| character.is_ascii_digit()),
                 reading,
             };
+            let LocatedReading { origin, reading: Reading { format, parsed_line, .. }, .. } = &located_reading;
+            if *format == Format::Hashicorp && origin.is_empty() && !parsed_line.node.is_empty() {
+                self.problem_reports.record_author(&parsed_line.node);
+            }
             self.processes.add(located_reading, text, &mut self.ready_readings);
         }
         self.split_ready_readings()
@@ -315,16 +332,18 @@ impl Importer {
     /// Merges the files. The result has at least one section.
     ///
     /// # Errors
-    /// [`ReadError`] if no line was understood, a group has too many nodes, or the lines of several servers are mixed.
+    /// [`ReadError`] if no line was understood, a pattern is misspelled, a group has too many nodes, or the lines of
+    /// several servers are mixed.
     pub fn finish(mut self) -> Result<Import, ReadError> {
         let is_test_output = self.is_test_output();
         let mut import = self.import;
+        import.unmatched_patterns = self.readers.patterns.unmatched()?;
         import.empty_failures = std::mem::take(&mut self.splitter.empty_failures);
         import.understood = import.understood.saturating_sub(self.splitter.late_line_count);
         import.between_tests += self.splitter.late_line_count;
         self.problem_reports.replace_ids_with_addresses();
         for section_parts in self.splitter.finish() {
-            merge(section_parts, &mut import, &mut self.problem_reports)?;
+            merge(section_parts, &mut import, &mut self.problem_reports, &self.aftermaths)?;
         }
         // Without Raft events, no line names a server, and the problems of several would be added up.
         if import.sections.is_empty()
@@ -333,7 +352,7 @@ impl Importer {
             return Err(import.mixed_servers(line));
         }
         for section_parts in self.problem_reports.missing_sections(&import)? {
-            merge(section_parts, &mut import, &mut self.problem_reports)?;
+            merge(section_parts, &mut import, &mut self.problem_reports, &self.aftermaths)?;
         }
         self.problem_reports.attach_to_sections(&mut import);
         if !import.sections.is_empty() {

@@ -59,6 +59,8 @@ pub struct Replay {
     /// For each node, the events that it logged, and those of them that state the end of its log.
     events_by_node: Vec<Vec<usize>>,
     log_end_events: Vec<Vec<usize>>,
+    /// For each node, the events that show it as a candidate or a pre-candidate.
+    campaign_events: Vec<Vec<usize>>,
     /// For each node, the position from which it is part of the cluster.
     join_positions: Vec<usize>,
     shows_replication: bool,
@@ -83,9 +85,11 @@ impl Replay {
         let (mut notable_flags, mut checkpoints) = (Vec::new(), Vec::new());
         let mut events_by_node = vec![Vec::new(); trace.names.len()];
         let mut log_end_events = events_by_node.clone();
+        let mut campaign_events = events_by_node.clone();
         for (index, event) in trace.events.iter().enumerate() {
             events_by_node[event.node.index()].push(index);
             log_end_events[event.node.index()].extend(event.now.last.map(|_| index));
+            campaign_events[event.node.index()].extend(is_campaigning(event.now.role).then_some(index));
             if index % CHECKPOINT_INTERVAL == 0 {
                 checkpoints.push(tracker.checkpoint());
             }
@@ -130,6 +134,7 @@ impl Replay {
             elections,
             events_by_node,
             log_end_events,
+            campaign_events,
             join_positions,
             shows_replication,
             voter_changes,
@@ -149,13 +154,30 @@ impl Replay {
         (self.elections[..past_count].last(), self.elections.get(past_count).filter(has_begun))
     }
 
-    /// The election whose winner is leading now.
-    #[must_use]
-    pub fn leadership(&self) -> Option<&Election> {
+    /// The election whose winner is in office according to the election table.
+    fn listed_leadership(&self) -> Option<&Election> {
         let (latest_election, next_election) = self.elections_around();
         latest_election.filter(|election| {
             next_election.is_none() && election.unknown_from.is_none_or(|event| event >= self.position)
         })
+    }
+
+    /// Whether the winner logs nothing while a node campaigns against it. The table has no row for that if the winner
+    /// is heard from again.
+    fn is_unheard(&self, election: &Election) -> bool {
+        let is_silent = |node| self.trace.silences.is_silent(node, self.now_us());
+        let campaigns = |(node, inferred_node): (ReplicaId, &InferredNode)| {
+            is_campaigning(inferred_node.role)
+                && self.last_replayed(&self.campaign_events[node.index()]) > Some(election.event)
+                && !is_silent(node)
+        };
+        election.leader.is_some_and(is_silent) && (0..).map(ReplicaId).zip(self.minds()).any(campaigns)
+    }
+
+    /// The election whose winner is leading now.
+    #[must_use]
+    pub fn leadership(&self) -> Option<&Election> {
+        self.listed_leadership().filter(|election| !self.is_unheard(election))
     }
 
     /// The election that ends the current period without a leader.
@@ -174,8 +196,11 @@ impl Replay {
     #[must_use]
     pub fn is_silent(&self, id: ReplicaId) -> bool {
         let inferred_node = &self.tracker.inferred_nodes()[id.index()];
-        if inferred_node.is_down || self.leadership().is_some_and(|election| election.leader == Some(id)) {
+        if inferred_node.is_down {
             return false;
+        }
+        if let Some(election) = self.listed_leadership().filter(|election| election.leader == Some(id)) {
+            return self.is_unheard(election);
         }
         let (latest_election, next_election) = self.elections_around();
         // A node that still appears as leader is silent if its last line precedes the event that ended its leadership.
@@ -300,6 +325,10 @@ impl Replay {
         let until = self.flying.partition_point(|message| message.sent < position);
         self.flying[from..until].iter().filter(move |message| message.ends() >= position)
     }
+}
+
+const fn is_campaigning(role: Option<RoleKind>) -> bool {
+    matches!(role, Some(RoleKind::Prospective | RoleKind::Candidate))
 }
 
 /// The position from which each node is shown. It is 0, unless a configuration without the node was in force at an

@@ -260,6 +260,9 @@ impl<'a> Evidence<'a> {
                 .map(|claimant| Some((claimant.since_us, name_of(&source_key(claimant.source))?)));
             Some(owners.collect::<Option<BTreeSet<_>>>()?.into_iter().collect())
         };
-        self.addresses().into_iter().filter_map(|address| Some((address.to_owned(), owners_of(address)?))).collect()
+        // In joined logs, no source shows whose node ID a server calls itself by, but a list of the voters does.
+        let ids = self.ids_by_address.values().flatten().map(String::as_str);
+        let names = self.addresses().into_iter().chain(ids);
+        names.filter_map(|name| Some((name.to_owned(), owners_of(name)?))).collect()
     }
 }

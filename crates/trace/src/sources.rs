@@ -23,6 +23,26 @@ pub(crate) fn source_key<'a>(origin: &'a str, file: &'a str) -> &'a str {
     origin_or_file.rsplit_once(".log").filter(is_extension).map_or(origin_or_file, |(stem, _)| stem)
 }
 
+/// Keeps apart files that have the same name, as the logs of several servers often do.
+#[derive(Debug, Default)]
+pub(crate) struct FileNames {
+    use_counts: BTreeMap<String, usize>,
+}
+
+impl FileNames {
+    /// The name, with a number if it is taken. After the extension, the number would mark a rotated file.
+    pub(crate) fn distinct(&mut self, name: &str) -> String {
+        let use_count = self.use_counts.entry(name.to_owned()).or_default();
+        *use_count += 1;
+        if *use_count == 1 {
+            return name.to_owned();
+        }
+        let (stem, extension) = name.split_at(source_key("", name).len());
+        let numbered_name = format!("{stem} ({use_count}){extension}");
+        self.distinct(numbered_name.trim_start())
+    }
+}
+
 /// Splits a line prefix into its words, or a path into its components.
 fn words(key: &str, is_prefix: bool) -> impl DoubleEndedIterator<Item = &str> {
     let separators: &[char] = if is_prefix { &[' ', '\t', '/', '[', ']'] } else { &['/', '\\'] };

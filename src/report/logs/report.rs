@@ -15,7 +15,7 @@ use crate::label;
 use crate::raft::ReplicaSet;
 use crate::text::capital;
 use crate::trace::{
-    Cause, Clock, Coverage, Election, Event, Format, Import, Interval, Restart, Section, Trace, Verdict,
+    Cause, Check, Clock, Coverage, Election, Event, Format, Import, Interval, Restart, Section, Trace, Verdict,
     listed_elections,
 };
 use serde::Serialize;
@@ -115,8 +115,12 @@ fn cause_code_and_text(trace: &Trace, election: &Election) -> (&'static str, Str
             ("forced_new_cluster", label!("trace-cause-forced", node = node_name(trace, node)))
         }
     };
-    match election.missing_quorum {
+    let (code, text) = match election.missing_quorum {
         Some(nodes) => ("no_quorum", label!("trace-cause-no-quorum", cause = text, nodes = node_names(trace, nodes))),
+        None => (code, text),
+    };
+    match election.previous.filter(|_| election.is_previous_unheard) {
+        Some(leader) => (code, label!("trace-cause-unheard", cause = text, leader = node_name(trace, leader))),
         None => (code, text),
     }
 }
@@ -203,6 +207,14 @@ pub struct Unchecked {
     pub text: String,
 }
 
+/// The first term that has two rows, of which one rests on a follower's word, and their leaders.
+fn reported_conflict(elections: &[Election]) -> Option<(u32, ReplicaSet)> {
+    elections.array_windows().find_map(|[one, other]| {
+        let is_conflict = one.term == other.term && (one.is_after_election || other.is_after_election);
+        Some((one.term.filter(|_| is_conflict)?, [one.leader?, other.leader?].into_iter().collect()))
+    })
+}
+
 /// Lists what could not be checked: elections or nodes that are missing from the log, and rules whose values it lacks.
 #[must_use]
 pub fn unchecked(trace: &Trace, coverage: &Coverage, elections: &[Election]) -> Vec<Unchecked> {
@@ -211,7 +223,13 @@ pub fn unchecked(trace: &Trace, coverage: &Coverage, elections: &[Election]) -> 
         (won_count.saturating_sub(coverage.counted_elections), coverage.nodes_without_lines);
     let ends_with_unknown_leader = elections.last().is_some_and(|last| last.unknown_from.is_some());
     let is_incomplete = ends_with_unknown_leader || elections.iter().any(|election| election.may_follow_unlisted);
+    let conflict = reported_conflict(elections);
     let partial_checks = [
+        conflict.map(|(term, leaders)| {
+            let term = format!("{} {term}", trace_terminology(trace).epoch);
+            let text = label!("trace-unchecked-conflict", term = term, nodes = node_names(trace, leaders));
+            (Check::OneLeader.code(), text)
+        }),
         is_incomplete.then(|| ("elections", label!("trace-unchecked-elections"))),
         (!absent_nodes.is_empty())
             .then(|| ("nodes", label!("trace-unchecked-nodes", nodes = node_names(trace, absent_nodes)))),
@@ -226,7 +244,9 @@ pub fn unchecked(trace: &Trace, coverage: &Coverage, elections: &[Election]) -> 
         }),
     ];
     let explain = |code: &'static str| (code, label!(&format!("trace-unchecked-{}", code.replace('_', "-"))));
-    let impossible_checks = coverage.impossible.iter().map(|check| explain(check.code()));
+    let is_listed = |check: &&Check| **check == Check::OneLeader && conflict.is_some();
+    let impossible_checks =
+        coverage.impossible.iter().filter(|check| !is_listed(check)).map(|check| explain(check.code()));
     partial_checks.into_iter().flatten().chain(impossible_checks).map(|(code, text)| Unchecked { code, text }).collect()
 }
 
@@ -240,37 +260,19 @@ fn restart_reason(restart: Restart) -> String {
     }
 }
 
-/// Caveats about the text, times and nodes of a section.
-#[must_use]
-pub fn notes(import: &Import, section: &Section) -> Vec<String> {
-    let (clock, reordered_count, omitted_observers) = (section.clock, section.trace.moved, section.omitted_observers);
-    let reformatted_nodes = Some(section.reformatted).filter(|nodes| !nodes.is_empty());
-    let notes = [
-        import.undecodable.map(|(count, line)| {
-            let first_location = import.locate(line);
-            label!("trace-undecodable", count = count, place = place(first_location.file, first_location.line))
-        }),
-        section.restart.map(|restart| label!("trace-restart-note", reason = restart_reason(restart))),
-        reformatted_nodes.map(|nodes| label!("trace-reformatted", nodes = node_names(&section.trace, nodes))),
-        clock.is_none().then(|| label!("trace-no-times")),
-        clock.and_then(|clock| clock.zone()).map(|zone| label!("trace-zone", zone = zone)),
-        clock.filter(|clock| clock.is_coarse()).map(|_| label!("trace-coarse")),
-        (reordered_count > 0).then(|| label!("trace-moved", count = reordered_count)),
-        (omitted_observers > 0).then(|| label!("trace-omitted-observers", count = omitted_observers)),
-    ];
-    notes.into_iter().flatten().chain(describe_print_mistakes(&section.misprints)).collect()
-}
-
-/// How many lines were understood, rejected and skipped.
-#[must_use]
-pub fn summary(import: &Import) -> String {
-    let sentences = [
-        Some(label!("trace-summary", understood = import.understood, lines = import.lines)),
-        (import.rejected > 0).then(|| label!("trace-rejected", count = import.rejected)),
+/// Warnings about the input that no section has seen.
+fn input_warnings(import: &Import) -> impl Iterator<Item = String> {
+    let count_lines = |message_id: &str, (count, first_line): (usize, u32)| {
+        let first_location = import.locate(first_line);
+        label!(message_id, count = count, place = place(first_location.file, first_location.line))
+    };
+    let pattern_numbers: Vec<_> = import.unmatched_patterns.iter().map(usize::to_string).collect();
+    let warnings = [
         (import.between_tests > 0).then(|| label!("trace-between-tests", count = import.between_tests)),
-        import.unattributed.map(|(count, line)| {
-            let first_location = import.locate(line);
-            label!("trace-unattributed", count = count, place = place(first_location.file, first_location.line))
+        import.unattributed.map(|lines| count_lines("trace-unattributed", lines)),
+        import.undecodable.map(|lines| count_lines("trace-undecodable", lines)),
+        (!pattern_numbers.is_empty()).then(|| {
+            label!("trace-unmatched-patterns", count = pattern_numbers.len(), numbers = pattern_numbers.join(", "))
         }),
     ];
     let failures = import.empty_failures.iter().map(|run| {
@@ -279,7 +281,39 @@ pub fn summary(import: &Import) -> String {
         let title = if run.title.is_empty() { label!("trace-unnamed-test") } else { run.title.clone() };
         label!("trace-failed-without-calls", title = title, message = message)
     });
-    sentences.into_iter().flatten().chain(failures).collect::<Vec<_>>().join(" ")
+    warnings.into_iter().flatten().chain(failures)
+}
+
+/// Every caveat about the input, and about the times and nodes of a section. The page, the command and the package all
+/// show these.
+#[must_use]
+pub fn notes(import: &Import, section: &Section) -> Vec<String> {
+    let (clock, reordered_count, omitted_observers) = (section.clock, section.trace.moved, section.omitted_observers);
+    let reformatted_nodes = Some(section.reformatted).filter(|nodes| !nodes.is_empty());
+    let notes = [
+        section.restart.map(|restart| label!("trace-restart-note", reason = restart_reason(restart))),
+        reformatted_nodes.map(|nodes| label!("trace-reformatted", nodes = node_names(&section.trace, nodes))),
+        clock.is_none().then(|| label!("trace-no-times")),
+        clock.and_then(|clock| clock.zone()).map(|zone| label!("trace-zone", zone = zone)),
+        clock.filter(|clock| clock.is_coarse()).map(|_| label!("trace-coarse")),
+        (reordered_count > 0).then(|| label!("trace-moved", count = reordered_count)),
+        (omitted_observers > 0).then(|| label!("trace-omitted-observers", count = omitted_observers)),
+    ];
+    input_warnings(import)
+        .chain(notes.into_iter().flatten())
+        .chain(describe_print_mistakes(&section.misprints))
+        .chain(recorder_notes(import, section))
+        .collect()
+}
+
+/// How many lines were understood and rejected.
+#[must_use]
+pub fn summary(import: &Import) -> String {
+    let understood = label!("trace-summary", understood = import.understood, lines = import.lines);
+    match import.rejected {
+        0 => understood,
+        count => format!("{understood} {}", label!("trace-rejected", count = count)),
+    }
 }
 
 /// The name of a section in a list.
@@ -346,12 +380,7 @@ pub fn report(import: &Import) -> Vec<SectionReport> {
             hints: HintRow::all(import, section, trace, &verdict),
             ending: node_endings(import, section, trace, &verdict, elections.last()),
             unchecked: unchecked(trace, &verdict.coverage, &elections),
-            notes: [
-                notes(import, section),
-                describe_print_mistakes(&verdict.suspicions),
-                recorder_notes(import, section),
-            ]
-            .concat(),
+            notes: [notes(import, section), describe_print_mistakes(&verdict.suspicions)].concat(),
             columns: columns(trace),
         }
     };

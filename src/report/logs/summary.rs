@@ -46,7 +46,7 @@ pub fn test_advice(section: &Section, verdict: &Verdict) -> Option<String> {
 }
 
 /// Warnings that a section's recording stopped early or has gaps, followed by the recorder's own notes.
-pub fn recorder_notes(import: &Import, section: &Section) -> Vec<String> {
+pub(super) fn recorder_notes(import: &Import, section: &Section) -> Vec<String> {
     let halt_note = section.test.halt.as_ref().map(|reason| label!("trace-recorder-halt", reason = reason.as_str()));
     // If the recorder stopped early, that already explains the missing lines. Line 0 means that lines may be missing
     // anywhere.

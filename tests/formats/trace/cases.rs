@@ -123,7 +123,9 @@ fn an_isolated_follower_is_not_an_outage() {
         "50.0 b is starting a new election at term 2",
         "50.5 b became leader at term 3",
     ];
-    assert_eq!(table(&timed(&lines[..4])).len(), 1);
+    let leader_runs_on = ["06.0 a [term: 2] ignored a MsgAppResp message with lower term"];
+    assert_eq!(table(&timed(&[&lines[..4], &leader_runs_on].concat())).len(), 1);
+    assert!(table(&timed(&lines[..4]))[1].ends_with("a was not heard from again"));
     assert_eq!(table(&timed(&lines))[1], "3 | b | 10:00:50.500 | at most 50.4 s | timeout waiting for a");
     let rejoins = [
         "09.0 a [term: 2] received a MsgVote message with higher term from c [term: 5]",

@@ -82,7 +82,7 @@ fn line_ends_and_surrogate_pairs_may_fall_on_chunk_boundaries() {
 #[test]
 fn a_log_in_windows_1252_is_read_with_a_note_and_no_guess() {
     let import = import(b"a leads 1\nELEI\xc7\xc3O leads 2\nd\xe9j\xe0 vu\n");
-    assert_eq!(leaders(&import), ["1 a", "2 ELEI\u{fffd}\u{fffd}O"]);
+    assert_eq!(leaders(&import), ["1 a", "2 ELEI%C7%C3O"]);
     let note = note(&import).expect("a note");
     assert!(note.starts_with("2 lines have unreadable characters (first: a.log:2).") && note.contains("as UTF-8"));
 }

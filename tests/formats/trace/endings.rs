@@ -127,6 +127,18 @@ fn a_kafka_candidate_names_its_unreachable_peers() {
 }
 
 #[test]
+fn a_request_that_failed_minutes_before_an_election_is_not_its_result() {
+    let lines = [
+        r#"10:00:00Z [ERROR] raft: failed to make requestVote RPC: target="{Voter b 192.0.2.2:8300}" error=EOF"#,
+        "10:05:00Z [WARN]  raft: Election timeout reached, restarting election",
+        r#"10:05:00Z [INFO]  raft: entering candidate state: node="Node at 192.0.2.1:8300 [Candidate]" term=9"#,
+    ];
+    let report = check(lines.map(|line| format!("2025-06-03T{line}\n")).concat());
+    assert!(ending(&report, 0)[0].starts_with("Last started an election in term 9"));
+    assert_eq!(report.ending[0].events[0].unreachable, [""; 0]);
+}
+
+#[test]
 fn a_consul_server_has_no_leader_for_the_logged_reason_until_a_write_succeeds() {
     let report = check(file("consul"));
     assert_eq!(report.elections.len(), 2);

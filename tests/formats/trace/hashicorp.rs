@@ -2,7 +2,7 @@
 
 use crate::trace::files::{cluster, import, path};
 use raftwerk::internal::report::ElectionRow;
-use raftwerk::internal::report::{log_report as report, log_summary as summary};
+use raftwerk::internal::report::log_report as report;
 use serde::Deserialize;
 
 pub const CLUSTERS: [&str; 4] = ["nomad-text", "nomad-json", "vault-text", "vault-json"];
@@ -38,7 +38,7 @@ fn three_healthy_servers_are_three_nodes_in_one_section_without_warnings() {
         let sections: Vec<_> = report(&import).iter().map(|it| (it.nodes.len(), it.faults.len())).collect();
         assert_eq!(sections, [(3, 0)], "{name}");
         assert_eq!(report(&import)[0].hints, [], "{name}");
-        assert!(import.unattributed.is_none(), "{name}: {}", summary(&import));
+        assert_eq!(import.unattributed, None, "{name}");
     }
 }
 

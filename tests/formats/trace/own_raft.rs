@@ -176,7 +176,8 @@ fn late_lines_of_the_previous_test_do_not_repeat_the_next_one() {
     for lines in [late.to_owned(), stop.to_owned(), format!("{late}\n{stop}")] {
         let import = text(log.replace(late, &lines));
         let [_, second] = report(&import).try_into().unwrap();
-        assert_eq!((second.title.as_str(), second.test, second.notes), ("TestSecond", Some("passed"), vec![]));
+        assert_eq!((second.title.as_str(), second.test), ("TestSecond", Some("passed")));
+        assert!(matches!(&second.notes[..], [note] if note.contains("between")), "{:?}", second.notes);
         assert_eq!(import.between_tests, lines.lines().count());
     }
 }

@@ -2,7 +2,7 @@
 
 use crate::trace::files::{text, titles, try_import};
 use crate::trace::script::{OK, Script};
-use raftwerk::internal::report::{log_report as report, log_summary as summary};
+use raftwerk::internal::report::log_report as report;
 use serde_json::json;
 
 const PANIC: &str = "panic: runtime error: index out of range [3] with length 2
@@ -67,8 +67,8 @@ fn output_without_calls_says_so_with_the_testers_message() {
         let error = try_import(&[("run.log", log)], "").expect_err("nothing to check").to_string();
         assert!(error.contains(cause) && error.contains("no call was recorded"), "{error}");
     }
-    let summary = summary(&text(Script::led(&[]).output("--- PASS: TestOne (1s)") + silent));
-    assert!(summary.contains("TestTwo failed") && summary.contains("no leader"), "{summary}");
+    let notes = report(&text(Script::led(&[]).output("--- PASS: TestOne (1s)") + silent))[0].notes.concat();
+    assert!(notes.contains("TestTwo failed") && notes.contains("no leader"), "{notes}");
 }
 
 #[test]

@@ -40,15 +40,18 @@ pub(super) fn explain(
     let end_index = victory.map_or(trace_index.events.len().checked_sub(1)?, |victory| victory.event);
     // A quiet follower does not log whether it finds a leader, so at the end of the log it may well have one.
     let may_have_leader = |node: ReplicaId| victory.is_none() && evidence.quiet_followers.contains(node);
-    // The followers whose signs count. A restarted follower's timeout says nothing about the leader.
-    let relevant_followers = || {
+    let is_abandoned = victory.is_none() && is_abandoned(trace_index, evidence);
+    // The followers whose signs count. A restarted follower's timeout does not say when the leader was lost, so it
+    // counts only if nothing else shows the outage.
+    let followers = || {
         let followers_by_id = (0..).map(ReplicaId).zip(&evidence.followers);
-        followers_by_id
-            .filter(|&(node, follower)| {
-                !may_have_leader(node) && (!follower.has_restarted || evidence.leader.is_none())
-            })
-            .map(|(_, follower)| follower)
+        followers_by_id.filter(|&(node, _)| !may_have_leader(node)).map(|(_, follower)| follower)
     };
+    let counts_restarted = evidence.leader.is_none()
+        || is_abandoned
+            && evidence.step_down.is_none()
+            && followers().all(|follower| follower.has_restarted || follower.gave_up_at.is_none());
+    let relevant_followers = || followers().filter(|follower| !follower.has_restarted || counts_restarted);
     let first_signs: BTreeSet<usize> = relevant_followers().filter_map(FollowerEvidence::first_sign).collect();
     let stepped_down_at =
         evidence.step_down.filter(|&(_, cause)| cause != Cause::Restart).map(|(position, _)| position);
@@ -80,15 +83,9 @@ pub(super) fn explain(
         matches!(cause, Cause::Shutdown | Cause::QuorumLost) || !evidence.leader.is_some_and(may_have_leader)
     });
     // If the leader has not clearly left by the end of the log, enough followers must have given up on it.
-    if victory.is_none() && !has_leader_left && evidence.opening_step_down().is_none() {
-        let follower_ids = evidence
-            .leader
-            .map_or(trace_index.nodes_with_lines, |node| trace_index.nodes_with_lines.without(ReplicaSet::only(node)));
-        // The leader's own log is missing, and every node that has one has lost the leader.
-        let is_unanimous =
-            follower_ids == trace_index.nodes_with_lines && first_signs.len() >= follower_ids.len() as usize;
+    if victory.is_none() && !has_leader_left && !is_abandoned && evidence.opening_step_down().is_none() {
         let have_enough_given_up =
-            evidence.leader.is_none() || is_unanimous || majority_lost_at.is_some() || evidence.step_down.is_some();
+            evidence.leader.is_none() || majority_lost_at.is_some() || evidence.step_down.is_some();
         if gave_up_at.is_none() || !have_enough_given_up {
             return None;
         }
@@ -155,6 +152,27 @@ pub(super) fn explain(
         detection: gave_up_at.filter(|_| has_duration),
         missing_quorum: evidence.missing_quorum.filter(|_| cluster_cause.is_none() && is_stuck),
     })
+}
+
+/// Whether a follower is without the leader when the log ends, and no voter's log shows that the leader carried on.
+///
+/// Only a node that is still heard from can show that. The log of one that has died, like a missing log, says nothing
+/// about the end, so adding it does not change the answer.
+fn is_abandoned(trace_index: &TraceIndex<'_>, evidence: &ElectionEvidence) -> bool {
+    // A quiet follower may have found the leader again.
+    let signs_of =
+        |node: ReplicaId| Some(&evidence.followers[node.index()]).filter(|_| !evidence.quiet_followers.contains(node));
+    let Some(gave_up_at) = trace_index.nodes.iter().filter_map(|node| signs_of(node)?.gave_up_at).max() else {
+        return false;
+    };
+    let supports_leader = |node: ReplicaId| {
+        let follower = &evidence.followers[node.index()];
+        let is_without_leader = signs_of(node).is_some_and(|signs| signs.first_sign().is_some())
+            || follower.shut_down_at > follower.started_at
+            || follower.has_restarted && trace_index.followers_log_leaders;
+        !is_without_leader && trace_index.is_heard_to_end(node, gave_up_at)
+    };
+    evidence.leader.is_some() && !evidence.electorate.voters.iter().chain(evidence.leader).any(supports_leader)
 }
 
 /// The first event of a transfer, if it led to this victory.

@@ -76,6 +76,9 @@ pub struct Election {
     pub is_after_election: bool,
     /// The leader before this election, if it is known.
     pub previous: Option<ReplicaId>,
+    /// Whether the log ends with no word from `previous`, and no proof that it has lost its majority. It may be dead or
+    /// unreachable, or its log may be incomplete.
+    pub is_previous_unheard: bool,
     pub cause: Cause,
     /// The first line which suggests that the previous leadership ended, such as a follower's timeout.
     pub cause_event: Option<usize>,

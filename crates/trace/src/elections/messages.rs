@@ -59,6 +59,7 @@ const fn blank_election(event_index: usize) -> Election {
         event: event_index,
         is_after_election: false,
         previous: None,
+        is_previous_unheard: false,
         cause: Cause::Unknown,
         cause_event: None,
         detection_event: None,

@@ -51,12 +51,19 @@ fn election_row(
     let proven_outage = outage.shortest();
     // The part of the outage that the log proves may begin before the first sign.
     let cause_event = explanation.first_sign.into_iter().chain(proven_outage.map(|interval| interval.from)).min();
+    let is_unheard = |(leader, detection)| !trace_index.is_heard_to_end(leader, detection);
+    let is_previous_unheard = victory.is_none()
+        && proven_outage.is_none()
+        && matches!(explanation.cause, Cause::Timeout | Cause::Unreachable | Cause::Unknown)
+        && evidence.step_down.is_none()
+        && evidence.leader.zip(explanation.detection).is_some_and(is_unheard);
     let election = Election {
         leader: victory.map(|victory| victory.leader),
         term: victory.and_then(|victory| victory.term),
         event: explanation.event,
         is_after_election: victory.is_some_and(|victory| !victory.is_exact),
         previous: evidence.leader,
+        is_previous_unheard,
         cause: explanation.cause,
         cause_event,
         detection_event: explanation.detection,
@@ -110,7 +117,7 @@ pub(crate) fn elections(trace: &Trace, calls: &Calls) -> Vec<Election> {
         let explanation = cause::explain(&trace_index, &evidence, victory);
         let election =
             explanation.map(|explanation| election_row(&trace_index, &evidence, &explanation, victory)).or_else(|| {
-                let (explanation, wait_interval) = waiting::explain(trace, &evidence)?;
+                let (explanation, wait_interval) = waiting::explain(trace, &trace_index, &evidence)?;
                 Some(Election {
                     on_one_node: Some(wait_interval),
                     ..election_row(&trace_index, &evidence, &explanation, None)

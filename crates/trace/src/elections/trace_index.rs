@@ -4,6 +4,7 @@
 use crate::format::Format;
 use crate::import::Trace;
 use crate::line::{Event, EventKind, Note};
+use crate::silence::Silences;
 use raftwerk_engine::raft::{ReplicaId, ReplicaSet};
 
 /// Events that are further apart than this belong to different incidents.
@@ -45,9 +46,9 @@ pub(super) struct TraceIndex<'a> {
     pub events: &'a [Event],
     pub format: Format,
     pub nodes: ReplicaSet,
-    pub nodes_with_lines: ReplicaSet,
     /// Whether a follower logs each leader that it accepts. Otherwise a quiet follower may have any leader, or none.
     pub followers_log_leaders: bool,
+    silences: &'a Silences,
     /// For each node, the indexes of all its events, and of its [`Note::Gap`] events, which mark missing lines.
     events_by_node: Vec<(Vec<usize>, Vec<usize>)>,
 }
@@ -65,9 +66,9 @@ impl<'a> TraceIndex<'a> {
             events,
             format,
             nodes: (0..).map(ReplicaId).take(events_by_node.len()).collect(),
-            nodes_with_lines: events.iter().map(|event| event.node).collect(),
             followers_log_leaders: matches!(format, Format::Etcd | Format::Kafka)
                 && events.iter().any(|event| event.now.leader.is_some()),
+            silences: &trace.silences,
             events_by_node,
         }
     }
@@ -78,6 +79,14 @@ impl<'a> TraceIndex<'a> {
 
     pub(super) fn is_same_incident(&self, earlier: usize, later: usize) -> bool {
         self.elapsed_us(earlier, later) <= INCIDENT_GAP_US
+    }
+
+    /// Whether the node's lines, about Raft or not, show it running after this event and until the trace ends.
+    pub(super) fn is_heard_to_end(&self, node: ReplicaId, position: usize) -> bool {
+        let trace_end_us = self.events[self.events.len() - 1].at_us;
+        self.silences.log_end_us(node).is_some_and(|log_end_us| {
+            log_end_us > self.events[position].at_us && trace_end_us.saturating_sub(log_end_us) <= INCIDENT_GAP_US
+        })
     }
 
     /// The node's events from `position` on.

@@ -4,6 +4,7 @@
 use super::cause::Explanation;
 use super::election::{Cause, Interval};
 use super::evidence::ElectionEvidence;
+use super::trace_index::TraceIndex;
 use crate::activity::{Activity, activities};
 use crate::calls::Calls;
 use crate::import::Trace;
@@ -12,7 +13,11 @@ use raftwerk_engine::raft::{ReplicaId, ReplicaSet};
 
 /// Returns the explanation, and the leaderless period of the server that began to wait first. `evidence` covers the end
 /// of the log. The result is `None` if the cluster may have a leader.
-pub(super) fn explain(trace: &Trace, evidence: &ElectionEvidence) -> Option<(Explanation, Interval)> {
+pub(super) fn explain(
+    trace: &Trace,
+    trace_index: &TraceIndex<'_>,
+    evidence: &ElectionEvidence,
+) -> Option<(Explanation, Interval)> {
     let node_activities = trace.format.is_known_system().then(|| activities(trace, &Calls::default()))?;
     let nodes_with_lines = || (0..).map(ReplicaId).zip(&node_activities).filter(|(_, activity)| activity.has_lines);
     // A node's repeated reports that it has no leader. A single report is normal in any election or start.
@@ -23,15 +28,18 @@ pub(super) fn explain(trace: &Trace, evidence: &ElectionEvidence) -> Option<(Exp
         .filter(|(_, activity)| leaderless_reports(activity).is_some())
         .map(|(node, _)| node)
         .collect();
-    // There is no leader if all running servers wait, or so many voters that the others are no majority.
-    let are_all_waiting =
-        nodes_with_lines().all(|(node, activity)| waiting_nodes.contains(node) || activity.stopped.is_some());
+    let [first_report, last_report] =
+        nodes_with_lines().filter_map(|(_, activity)| Some(leaderless_reports(activity)?.events)).min()?;
+    // There is no leader if all servers that are still heard from wait, or so many voters that the others are no
+    // majority.
+    let are_all_waiting = nodes_with_lines().all(|(node, activity)| {
+        waiting_nodes.contains(node) || activity.stopped.is_some() || !trace_index.is_heard_to_end(node, first_report)
+    });
     let blocks_majority =
         waiting_nodes.intersection(evidence.electorate.voters).len() as usize >= evidence.electorate.blocking_size;
-    let [first_report, last_report] = nodes_with_lines()
-        .filter_map(|(_, activity)| Some(leaderless_reports(activity)?.events))
-        .min()
-        .filter(|_| are_all_waiting || blocks_majority)?;
+    if !are_all_waiting && !blocks_majority {
+        return None;
+    }
     let cause_at_node = |node: ReplicaId| match node_activities[node.index()]
         .aborted
         .map(|event| &trace.events[event].what)

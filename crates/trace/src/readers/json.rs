@@ -28,6 +28,9 @@ const ALIASES: [(&str, [&str; 2]); 4] = [
 pub(super) fn read(line: &str) -> Result<Vec<(String, ParsedLine)>, String> {
     static NODE_KEY: LazyRegex = LazyRegex::new(r#"["']node["']\s*:"#);
     static OBJECT_START: LazyRegex = LazyRegex::new(r#"\{\s*["']"#);
+    if line.contains("“node”") && line.contains("{“") {
+        return Err("the object has curly quotes; replace them with \"".into());
+    }
     // The JSON logs of Consul and Vault have a field `node` too, and are recognised by `@message`.
     if !line.contains("node") || !NODE_KEY.is_match(line) || line.contains("\"@message\"") {
         return Ok(Vec::new());

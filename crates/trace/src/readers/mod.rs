@@ -1,4 +1,4 @@
-//! Parses single log lines. There is one *reader* for each format, and it keeps no state between lines.
+//! Parses single log lines. There is one *reader* for each format, and earlier lines do not affect its result.
 //!
 //! The user's own patterns are tried first, then the JSON formats, and then the log messages of Kafka, raft-rs, etcd
 //! and hashicorp/raft.
@@ -16,9 +16,9 @@ mod statement;
 
 use crate::error::ReadError;
 use crate::format::Format;
-use crate::parsed_line::ParsedLine;
+use crate::parsed_line::{ParsedLine, check_readable};
 use crate::timestamp;
-use pattern::Pattern;
+use pattern::Patterns;
 use statement::Catalogue;
 use std::sync::LazyLock;
 
@@ -38,20 +38,21 @@ pub(super) struct Reading {
 
 #[derive(Debug)]
 pub(super) struct Readers {
-    patterns: Vec<Pattern>,
+    pub patterns: Patterns,
 }
 
 impl Readers {
     pub(super) fn new(patterns: &str) -> Result<Self, ReadError> {
-        Ok(Self { patterns: Pattern::compile_all(patterns).map_err(|(line, why)| ReadError::Pattern { line, why })? })
+        Ok(Self { patterns: Patterns::compile(patterns)? })
     }
 
     /// The events in a line: none for unrelated output, and an error for an invalid trace line.
-    pub(super) fn read(&self, line: &str) -> Result<Vec<Reading>, String> {
-        let validated_reading = |format, group, parsed_line: ParsedLine| {
+    pub(super) fn read(&mut self, line: &str) -> Result<Vec<Reading>, String> {
+        let validated_reading = |format, group: String, parsed_line: ParsedLine| {
+            check_readable(&group)?;
             Ok(Reading { format, group, parsed_line: parsed_line.validate()? })
         };
-        if let Some(parsed_line) = self.patterns.iter().find_map(|pattern| pattern.read(line)) {
+        if let Some(parsed_line) = self.patterns.read(line) {
             return Ok(vec![validated_reading(Format::Pattern, String::new(), parsed_line?)?]);
         }
         if let Some((group, parsed_line)) = recorded::read(line) {

@@ -3,6 +3,8 @@
 //! A pattern is a line with placeholders where it varies: `S{node} Granting Vote to S{to} at T{term} => grants`.
 
 use super::statement::parse_role;
+use crate::decode::strip_escapes;
+use crate::error::ReadError;
 use crate::lazy_regex::{LazyRegex, with_ascii_classes};
 use crate::line::{EventKind, Message};
 use crate::parsed_line::{ParsedLine, node_or_none};
@@ -14,10 +16,10 @@ const PATTERNS_MAX: usize = 200;
 const LENGTH_MAX: usize = 2_000;
 
 /// A number, a word in any script, a host name or an address. General and CJK punctuation end it, but an unreadable
-/// character does not.
+/// character or byte does not.
 const NAME_REGEX: &str = concat!(
-    r"<nil>|\[[\da-fA-F]*:[\da-fA-F:]*\]:\d+|-?[\w\u{c0}-\u{1fff}\u{3040}-\u{d7ff}\u{fffd}]+",
-    r"(?:(?:\.|-+)[\w\u{c0}-\u{1fff}\u{3040}-\u{d7ff}\u{fffd}]+)*(?::\d{2,5}\b)?"
+    r"<nil>|\[[\da-fA-F]*:[\da-fA-F:]*\]:\d+|-?(?:[\w\u{c0}-\u{1fff}\u{3040}-\u{d7ff}\u{fffd}]|%[89A-F][\dA-F])+",
+    r"(?:(?:\.|-+)(?:[\w\u{c0}-\u{1fff}\u{3040}-\u{d7ff}\u{fffd}]|%[89A-F][\dA-F])+)*(?::\d{2,5}\b)?"
 );
 const NUMBER_REGEX: &str = r"-?\d+|None|null|nil";
 /// A time with an optional date and zone, such as `2024-05-01T12:00:03.5Z` or `00:03`, or a plain number.
@@ -54,7 +56,11 @@ const MEANINGS: [(&str, &str); 10] = [
 ];
 
 #[derive(Clone, Debug)]
-pub(super) struct Pattern {
+struct Pattern {
+    /// Its line in the list of patterns.
+    line_number: usize,
+    has_matched: bool,
+    suspected_typo: Option<String>,
     regex: Regex,
     meaning: &'static str,
     /// The unit of a `{time}` that is a plain number. It is a millisecond, unless the pattern says `{time:us}` or the
@@ -80,17 +86,63 @@ fn captured_number<T: FromStr>(captures: &Captures<'_>, name: &str) -> Result<Op
     digits.map(|text| text.parse().map_err(|_| format!("{{{name}}} is too large: {text:.40}"))).transpose()
 }
 
-impl Pattern {
-    /// Compiles one pattern per line. An error has the line's number and the reason.
-    pub(super) fn compile_all(text: &str) -> Result<Vec<Self>, (usize, String)> {
-        let lines = (1..).zip(text.trim_start_matches('\u{feff}').lines()).filter(|(_, line)| !line.trim().is_empty());
-        if let Some((line_number, _)) = lines.clone().nth(PATTERNS_MAX) {
-            return Err((line_number, format!("the limit is {PATTERNS_MAX} patterns")));
+/// Describes a misspelled placeholder or arrow. The log may really contain that text, so it is a mistake only if the
+/// pattern matches no line.
+fn suspected_typo(pattern: &str) -> Option<String> {
+    static BRACED_WORD: LazyRegex = LazyRegex::new(r"\{\s*(\w+)\s*\}");
+    static ARROW: LazyRegex = LazyRegex::new(r"(-+\s*>|=\s+>|→|⇒)\s*([a-z ]+)$");
+    for word in BRACED_WORD.captures_iter(pattern) {
+        let placeholder = format!("{{{}}}", word[1].to_lowercase());
+        // Programs print their role as `{Leader}`.
+        let is_placeholder = PLACEHOLDERS.iter().any(|(name, _)| word[1].eq_ignore_ascii_case(name));
+        if is_placeholder && word[0] != placeholder && &word[0] != "{Leader}" {
+            return Some(format!("{} is not a placeholder; write {placeholder}", &word[0]));
         }
-        lines.map(|(line_number, line)| Self::new(line.trim()).map_err(|reason| (line_number, reason))).collect()
+    }
+    let arrow = ARROW.captures(pattern).filter(|_| !pattern.contains("=>"))?;
+    let (meaning, _) = MEANINGS.into_iter().find(|(name, _)| *name == &arrow[2])?;
+    Some(format!("“{}” does not introduce a meaning; write => {meaning}", &arrow[1]))
+}
+
+/// The user's patterns, in order.
+#[derive(Debug)]
+pub(crate) struct Patterns(Vec<Pattern>);
+
+impl Patterns {
+    /// Compiles one pattern per line. Patterns are copied from a log, so they are cleaned as its lines are.
+    pub(super) fn compile(text: &str) -> Result<Self, ReadError> {
+        let lines = text.lines().flat_map(|line| line.split('\r')).map(strip_escapes);
+        let lines = (1..).zip(lines).filter(|(_, text)| !text.trim().is_empty());
+        if let Some((line, _)) = lines.clone().nth(PATTERNS_MAX) {
+            return Err(ReadError::Pattern { line, why: format!("the limit is {PATTERNS_MAX} patterns") });
+        }
+        let patterns =
+            lines.map(|(line, text)| Pattern::new(line, text.trim()).map_err(|why| ReadError::Pattern { line, why }));
+        Ok(Self(patterns.collect::<Result<_, _>>()?))
     }
 
-    fn new(line: &str) -> Result<Self, String> {
+    /// Reads a line with the first pattern that matches it.
+    pub(super) fn read(&mut self, line: &str) -> Option<Result<ParsedLine, String>> {
+        let (index, parsed_line) =
+            self.0.iter().enumerate().find_map(|(index, pattern)| Some((index, pattern.read(line)?)))?;
+        for pattern in self.0[index..].iter_mut().filter(|pattern| !pattern.has_matched) {
+            pattern.has_matched = pattern.regex.is_match(line);
+        }
+        Some(parsed_line)
+    }
+
+    /// The line numbers of the patterns that have matched nothing, or an error if a typo explains that.
+    pub(crate) fn unmatched(&self) -> Result<Vec<usize>, ReadError> {
+        let line_number = |pattern: &Pattern| match &pattern.suspected_typo {
+            Some(typo) => Err(ReadError::Pattern { line: pattern.line_number, why: typo.clone() }),
+            None => Ok(pattern.line_number),
+        };
+        self.0.iter().filter(|pattern| !pattern.has_matched).map(line_number).collect()
+    }
+}
+
+impl Pattern {
+    fn new(line_number: usize, line: &str) -> Result<Self, String> {
         // A placeholder (group 1), a time with its unit (group 2), the wildcard `...` with or without surrounding
         // spaces, a run of spaces, or any other character.
         static TOKEN: LazyRegex = LazyRegex::new(r"(?s)\{([a-z_]+)\}|\{time:([^{}]*)\}|\s+\.\.\.\s+|\.\.\.|\s+|.");
@@ -144,13 +196,20 @@ impl Pattern {
             None => {
                 let regex =
                     Regex::new(&regex_source).map_err(|_| "the pattern is too complex; use fewer placeholders")?;
-                Ok(Self { regex, meaning, time_unit_us })
+                Ok(Self {
+                    line_number,
+                    has_matched: false,
+                    suspected_typo: suspected_typo(line),
+                    regex,
+                    meaning,
+                    time_unit_us,
+                })
             }
         }
     }
 
     /// Reads a line, if it matches.
-    pub(super) fn read(&self, line: &str) -> Option<Result<ParsedLine, String>> {
+    fn read(&self, line: &str) -> Option<Result<ParsedLine, String>> {
         Some(self.parsed_line(line, &self.regex.captures(line)?))
     }
 

@@ -301,7 +301,7 @@ fn a_kafka_3_candidate_that_reaches_no_voter_has_no_quorum() {
         "05,030] WARN [RaftManager nodeId=1] Error connecting to node c:9093 (id: 3 rack: null)",
     ];
     let row = last_row(&lines.map(|line| format!("[2025-06-02 08:00:{line}\n")).concat());
-    assert!(row.cause == "no_quorum" && row.cause_text.ends_with("without node 2, node 3"), "{row:?}");
+    assert!(row.cause == "no_quorum" && row.cause_text.contains("without node 2, node 3;"), "{row:?}");
 }
 
 #[test]

@@ -17,7 +17,7 @@ use crate::report::logs::ending::{NodeEnding, node_endings};
 use crate::report::logs::findings::Finding;
 use crate::report::logs::hints::HintRow;
 use crate::report::logs::report::{self, ElectionRow};
-use crate::report::logs::summary::{describe_print_mistakes, headline, recorder_notes, test_advice, test_message};
+use crate::report::logs::summary::{describe_print_mistakes, headline, test_advice, test_message};
 use crate::scenario::InputError;
 use crate::trace::{Clock, Excerpts, Import, ReadError, Replay, Trace, Verdict, main_section};
 use std::rc::Rc;
@@ -324,7 +324,7 @@ impl ImportedLogs {
     /// The line counts and the caveats about the selected section.
     #[must_use]
     pub fn summary(&self) -> String {
-        let notes = |section| [report::notes(&self.import, section), recorder_notes(&self.import, section)].concat();
+        let notes = |section| report::notes(&self.import, section);
         let notes = self.import.sections.get(self.section_index).map(notes).unwrap_or_default();
         [vec![report::summary(&self.import)], notes].concat().join(" ")
     }

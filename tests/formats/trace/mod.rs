@@ -18,11 +18,13 @@ mod own_raft;
 mod pasted;
 mod recorded;
 mod recording;
+mod relations;
 mod script;
 mod servers;
 mod simulated;
 mod student;
 mod test_output;
+mod unseen_input;
 
 use crate::seeds::{is_quick, seeds};
 use raftwerk::internal::page::logs::{narration, plain, scene};

@@ -5,4 +5,6 @@ pub mod causes;
 mod excerpts;
 mod model;
 mod recorded;
+mod truth;
+mod unheard;
 mod wording;

@@ -1,14 +1,8 @@
 //! Real Vault and Nomad clusters. `outages.json` has the times that the recording script measured around each fault.
 
-use crate::trace::files::{cluster, import, path};
+use crate::trace::files::{cluster, import, ms_of_day, path};
 use raftwerk::internal::report::log_report as report;
 use serde_json::Value;
-
-/// The milliseconds since midnight of `05:19:24.066` or `2026-12-26T05:19:24.066Z`.
-fn ms(time: &str) -> f64 {
-    let time = time.rsplit('T').next().expect("a time").trim_end_matches('Z');
-    (time.split(':').fold(0.0, |sum, part| sum * 60.0 + part.parse::<f64>().expect("a number")) * 1e3).round()
-}
 
 #[test]
 fn the_measured_outages_lie_within_the_bounds_whichever_files_are_given() {
@@ -23,9 +17,9 @@ fn the_measured_outages_lie_within_the_bounds_whichever_files_are_given() {
                 assert!(row.is_some() || subset != 7, "{name}: {outage}");
                 let Some(row) = row else { continue };
                 let context = format!("{name}, files {subset:03b}: {outage} is {:?}", row.cells);
-                let elected_ms = ms(row.time.as_deref().expect("a time"));
+                let elected_ms = row.time.as_deref().and_then(ms_of_day).expect("a time");
                 let [longest_ms, shortest_ms] =
-                    [0, 1].map(|end| elected_ms - ms(outage["began"][end].as_str().expect("a time")));
+                    [0, 1].map(|end| elected_ms - outage["began"][end].as_str().and_then(ms_of_day).expect("a time"));
                 // The logs and the script both cut their times to milliseconds.
                 assert!(
                     [row.leaderless_min_ms, row.leaderless_ms].iter().all(|&ms| ms <= Some(longest_ms + 1.0)),

@@ -96,10 +96,15 @@ impl Silences {
         Some(self.output_by_node[node.index()].as_ref()?.span_us.end)
     }
 
+    /// The start of the gap in the node's log that contains this time.
+    pub(crate) fn gap_start_us(&self, node: ReplicaId, at_us: u64) -> Option<u64> {
+        let gaps_us = &self.output_by_node[node.index()].as_ref()?.gaps_us;
+        let gap_us = gaps_us[..gaps_us.partition_point(|gap_us| gap_us.start < at_us)].last()?;
+        (at_us < gap_us.end).then_some(gap_us.start)
+    }
+
     pub(crate) fn is_silent(&self, node: ReplicaId, at_us: u64) -> bool {
-        let Some(NodeOutput { span_us, gaps_us }) = &self.output_by_node[node.index()] else { return true };
-        let earlier_gaps_us = &gaps_us[..gaps_us.partition_point(|gap_us| gap_us.start < at_us)];
-        !(span_us.start..=span_us.end).contains(&at_us)
-            || earlier_gaps_us.last().is_some_and(|gap_us| at_us < gap_us.end)
+        let Some(NodeOutput { span_us, .. }) = &self.output_by_node[node.index()] else { return true };
+        !(span_us.start..=span_us.end).contains(&at_us) || self.gap_start_us(node, at_us).is_some()
     }
 }

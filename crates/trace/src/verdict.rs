@@ -134,6 +134,7 @@ impl Verdict {
             add_progress_hints(&mut hints, trace, calls, &activities);
         }
         hints.extend(leaderless::rejected_candidate_hints(trace.format, &activities));
+        hints.extend(leaderless::unheard_leader_hints(trace, calls));
         hints.extend(message_hints);
         Self { violations, total: violation_count, hints, suspicions, coverage, activities }
     }

@@ -112,6 +112,8 @@ pub enum Stall {
     /// The node rejects a request that matches its log. That is right only if the request was stale, which cannot be
     /// checked because the term was left unset.
     RejectedWithoutTerm,
+    /// The leader logs nothing while this node keeps campaigning, and is then heard from again.
+    UnheardLeader { candidate: ReplicaId },
 }
 
 impl Stall {

@@ -118,6 +118,11 @@ fn describe_hint(trace: &Trace, hint: &Hint, elapsed_ms: u64) -> (&'static str, 
             let text = hint!(message_id, peer = node(candidate), count = count);
             ("rejected_candidate", text, label!("trace-hint-rejected-candidate-advice"))
         }
+        Stall::UnheardLeader { candidate } => (
+            "unheard_leader",
+            hint!("trace-hint-unheard-leader", peer = node(candidate), seconds = seconds),
+            label!("trace-hint-unheard-leader-advice"),
+        ),
         Stall::RejectedHeartbeats => (
             "rejected_heartbeats",
             hint!("trace-hint-rejected-heartbeats"),
@@ -151,6 +156,7 @@ impl HintRow {
             Stall::StrictVoter { term, terms, .. } => (Some(term), None, Some(terms), None),
             Stall::RejectedCandidate { count, .. } => (None, Some(count), None, None),
             Stall::NoElection { .. }
+            | Stall::UnheardLeader { .. }
             | Stall::BlockedHandler(_)
             | Stall::RejectedHeartbeats
             | Stall::RejectedWithoutTerm

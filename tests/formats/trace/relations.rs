@@ -34,32 +34,40 @@ fn outage_ms(files: &Files, row: &ElectionRow) -> (f64, f64) {
     (line_ms(files, last_in_office.or(row.cause_at.as_ref()).unwrap_or(&row.at)), end_ms)
 }
 
+/// The times of each outage in the table, and of each that ended without an election and so is only a hint.
+fn reported_outages_ms(files: &Files, sections: &[SectionReport]) -> impl Iterator<Item = (f64, f64)> {
+    let rows = sections.iter().flat_map(|section| &section.elections);
+    let hints = sections.iter().flat_map(|section| &section.hints).filter(|hint| hint.code == "unheard_leader");
+    let hinted_ms = hints.map(|hint| (line_ms(files, &hint.evidence[0]), line_ms(files, &hint.evidence[1])));
+    rows.map(|row| outage_ms(files, row)).chain(hinted_ms)
+}
+
 #[test]
 fn adding_a_log_removes_an_outage_only_if_that_node_was_running_then() {
     check_recordings(|all_files| {
-        let with_rows = |files: Files| (rows(&import(&files)), files);
-        let reports: Vec<_> = subsets(all_files).map(with_rows).collect();
+        let with_findings = |files: Files| (report(&import(&files)), files);
+        let reports: Vec<_> = subsets(all_files).map(with_findings).collect();
         let mut failures = Vec::new();
-        for (fewer_rows, fewer_files) in &reports {
-            for (more_rows, more_files) in reports.iter().filter(|(_, files)| files.len() == fewer_files.len() + 1) {
+        for (fewer_sections, fewer_files) in &reports {
+            for (more_sections, more_files) in reports.iter().filter(|(_, files)| files.len() == fewer_files.len() + 1)
+            {
                 let added: Vec<_> = more_files.iter().filter(|file| !fewer_files.contains(file)).collect();
                 let [(added_name, added_log)] = added[..] else { continue };
                 let added_end_ms = added_log.lines().rev().find_map(ms_of_day).expect("a time");
-                for row in fewer_rows.iter().filter(|row| row.cause_at.is_some()) {
+                for row in
+                    fewer_sections.iter().flat_map(|section| &section.elections).filter(|row| row.cause_at.is_some())
+                {
                     let (start_ms, end_ms) = outage_ms(fewer_files, row);
-                    let is_kept = more_rows
-                        .iter()
-                        .map(|row| outage_ms(more_files, row))
+                    let is_kept = reported_outages_ms(more_files, more_sections)
                         .any(|(from_ms, to_ms)| from_ms <= end_ms + SLACK_MS && start_ms <= to_ms + SLACK_MS);
                     // A later leader is a fact. Only the lack of one at the end can be disproved.
                     let may_be_disproved = row.leader.is_none() && added_end_ms > start_ms;
                     // In the JSON layout, the peers of several hashicorp/raft servers cannot be identified. A leader
                     // that only a follower names then has no row, which the report must admit.
-                    let is_admitted = row.term.is_none() && row.leader.is_some() && {
-                        let mut unchecked =
-                            report(&import(more_files)).into_iter().flat_map(|section| section.unchecked);
-                        unchecked.any(|unchecked| unchecked.code == "elections")
-                    };
+                    let mut unchecked = more_sections.iter().flat_map(|section| &section.unchecked);
+                    let is_admitted = row.term.is_none()
+                        && row.leader.is_some()
+                        && unchecked.any(|unchecked| unchecked.code == "elections");
                     if !is_kept && !may_be_disproved && !is_admitted {
                         failures.push(format!("{added_name} removes {:?} of {:?}", row.cells, file_names(fewer_files)));
                     }

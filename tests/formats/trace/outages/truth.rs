@@ -16,6 +16,8 @@ struct Leadership {
     term: u32,
     /// When the script began to take down the leader, or the follower without which it had no majority.
     ended_ms: Option<f64>,
+    /// When the script let it run again after freezing it.
+    resumed_ms: Option<f64>,
 }
 
 struct Truth {
@@ -31,7 +33,14 @@ impl Truth {
         for line in std::fs::read_to_string(path(name).join("truth.txt")).expect(name).lines().skip(1) {
             let time_ms = ms_of_day(line).expect("a time");
             match line.split_whitespace().collect::<Vec<_>>()[1..] {
-                ["start" | "SIGCONT", node] => _ = survivors.insert(format!("{node}.log")),
+                ["start", node] => _ = survivors.insert(format!("{node}.log")),
+                ["SIGCONT", node] => {
+                    let file = format!("{node}.log");
+                    if let Some(leadership) = leaderships.last_mut().filter(|last| last.file == file) {
+                        leadership.resumed_ms = Some(time_ms);
+                    }
+                    survivors.insert(file);
+                }
                 ["SIGKILL" | "SIGTERM" | "SIGSTOP", node] => {
                     survivors.remove(&format!("{node}.log"));
                     let leadership = leaderships.last_mut().expect("a leader");
@@ -41,7 +50,12 @@ impl Truth {
                 }
                 ["status:", node, "leads", "term", term] => {
                     let term = term.parse().expect("a term");
-                    leaderships.push(Leadership { file: format!("{node}.log"), term, ended_ms: None });
+                    leaderships.push(Leadership {
+                        file: format!("{node}.log"),
+                        term,
+                        ended_ms: None,
+                        resumed_ms: None,
+                    });
                 }
                 ["end"] => end_ms = time_ms,
                 _ => panic!("{name}: {line}"),
@@ -139,9 +153,12 @@ fn the_replay_shows_no_leader_while_survivors_campaign_in_an_outage() {
         for campaign in campaigns {
             replay.go_to(campaign.event + 1);
             let time = clock.time(replay.now_us());
+            let now_ms = ms_of_day(&time).expect("a time");
             let has_ended = |term| {
-                let leadership = truth.leaderships.iter().find(|leadership| leadership.term == term);
-                leadership.and_then(|leadership| leadership.ended_ms).is_some_and(|ms| Some(ms) < ms_of_day(&time))
+                truth.leaderships.iter().filter(|leadership| leadership.term == term).any(|leadership| {
+                    leadership.ended_ms.is_some_and(|ms| ms < now_ms)
+                        && leadership.resumed_ms.is_none_or(|ms| now_ms < ms)
+                })
             };
             let nodes = scene(&replay).nodes;
             let old_leaders = nodes.iter().filter(|node| node.role == Some(RoleKind::Leader) && has_ended(node.term));
@@ -149,5 +166,15 @@ fn the_replay_shows_no_leader_while_survivors_campaign_in_an_outage() {
         }
         failures.truncate(1);
         failures
+    });
+}
+
+#[test]
+fn only_a_leader_that_froze_and_resumed_gets_a_hint() {
+    check_recordings(|truth, files| {
+        let has_resumed = truth.leaderships.iter().any(|leadership| leadership.resumed_ms.is_some());
+        let has_hint = report(&import(files))[0].hints.iter().any(|hint| hint.code == "unheard_leader");
+        let is_wrong = if has_resumed { !has_hint && files.len() == truth.survivors.len() } else { has_hint };
+        Vec::from_iter(is_wrong.then(|| format!("hint: {has_hint}")))
     });
 }

@@ -367,7 +367,7 @@ test("judgeTrace reads a log that is not valid text, and says so in a note", asy
   const { judgeTrace } = await importFile(pkg, "node.js");
   const log = '{"node":"ELEIÇÃO","role":"leader","term":1}';
   const { nodes, sections } = judgeTrace(Buffer.from(log, "latin1"));
-  assert.deepEqual(nodes, ["ELEI\ufffd\ufffdO"]);
+  assert.deepEqual(nodes, ["ELEI%C7%C3O"]);
   assert.match(sections[0].notes[0], /^One line has unreadable characters.*as UTF-8/);
   assert.deepEqual(judgeTrace(Buffer.from(`\ufeff${log}`, "utf16le")).nodes, ["ELEIÇÃO"]);
   assert.throws(() => judgeTrace(Buffer.from(log, "utf16le")), { code: "empty", message: /save it as UTF-8/ });

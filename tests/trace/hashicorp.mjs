@@ -51,7 +51,7 @@ export class Hashicorp {
     for (const server of stopped) await this.product.open(server);
   }
 
-  /** The server that reports that it leads a term after `previousTerm`, and a time at which it did. Fails if none does. */
+  /** The server that says it leads a term after `previousTerm`, and when it said so. Fails if none does. */
   leader(previousTerm = 0) {
     return Promise.any(this.#cluster.running.map(async (server) => {
       assert.ok(await this.product.isLeader(server), "no leader");

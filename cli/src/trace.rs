@@ -70,9 +70,7 @@ fn import(args: &Args) -> Result<Import> {
     let progress_bar = new_progress_bar(
         args.files.iter().filter_map(|path| path.metadata().ok()).map(|metadata| metadata.len()).sum(),
     );
-    // The importer would take a file that is named twice for the logs of two servers.
-    let mut seen_paths = BTreeSet::new();
-    for path in args.files.iter().filter(|path| seen_paths.insert(*path)) {
+    for path in &args.files {
         let name = input::display_name(path);
         progress_bar.set_message(name.clone());
         if path == "-" {

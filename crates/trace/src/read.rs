@@ -94,18 +94,23 @@ impl Importer {
     }
 
     /// Reads one file to its end. It may be compressed with gzip, and is UTF-8 unless a byte order mark declares
-    /// UTF-16. [`Import::undecodable`] counts the lines with invalid bytes. If an earlier file had the same name, this
-    /// one gets a number, as in `raft (2).log`.
+    /// UTF-16. [`Import::undecodable`] counts the lines with invalid bytes. If a different file had the same name,
+    /// this one gets a number, as in `raft (2).log`.
     ///
     /// # Errors
     /// [`ReadError::File`] if it cannot be read, or exceeds a [`Limit`].
     pub fn add(&mut self, name: &str, source: &mut dyn Read) -> Result<(), ReadError> {
-        let name = self.file_names.distinct(name);
+        let mut head = Vec::new();
+        source.take(FileNames::HEAD_BYTES).read_to_end(&mut head).map_err(|error| ReadError::File {
+            name: name.to_owned(),
+            problem: FileProblem::Unreadable(error.to_string()),
+        })?;
+        let name = self.file_names.distinct(name, &head);
         self.import.files.push((name.clone(), self.line));
         self.splitter.start_file(&name);
         self.problem_reports.start_file();
         self.start_run();
-        self.add_lines(source).map_err(|problem| ReadError::File { name, problem })?;
+        self.add_lines(&mut head.as_slice().chain(source)).map_err(|problem| ReadError::File { name, problem })?;
         if self.splitter.has_too_many_nodes { Err(ReadError::TooManyNodes) } else { Ok(()) }
     }
 

@@ -26,20 +26,26 @@ pub(crate) fn source_key<'a>(origin: &'a str, file: &'a str) -> &'a str {
 /// Keeps apart files that have the same name, as the logs of several servers often do.
 #[derive(Debug, Default)]
 pub(crate) struct FileNames {
-    use_counts: BTreeMap<String, usize>,
+    /// The first bytes of each different file that was added under a name.
+    heads_by_name: BTreeMap<String, Vec<Vec<u8>>>,
 }
 
 impl FileNames {
-    /// The name, with a number if it is taken. After the extension, the number would mark a rotated file.
-    pub(crate) fn distinct(&mut self, name: &str) -> String {
-        let use_count = self.use_counts.entry(name.to_owned()).or_default();
-        *use_count += 1;
-        if *use_count == 1 {
+    /// Two files with one name are the same log if they begin with this many equal bytes.
+    pub(crate) const HEAD_BYTES: u64 = 4_096;
+
+    /// The name, with a number if a different file has it. After the extension, the number would mark a rotated file.
+    pub(crate) fn distinct(&mut self, name: &str, head: &[u8]) -> String {
+        let heads = self.heads_by_name.entry(name.to_owned()).or_default();
+        let index = heads.iter().position(|known_head| known_head == head).unwrap_or_else(|| {
+            heads.push(head.to_vec());
+            heads.len() - 1
+        });
+        if index == 0 {
             return name.to_owned();
         }
         let (stem, extension) = name.split_at(source_key("", name).len());
-        let numbered_name = format!("{stem} ({use_count}){extension}");
-        self.distinct(numbered_name.trim_start())
+        self.distinct(format!("{stem} ({}){extension}", index + 1).trim_start(), head)
     }
 }
 

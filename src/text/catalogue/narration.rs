@@ -88,12 +88,13 @@ impl Phrases {
     /// One short sentence about the last change, for the line below the headline.
     pub fn brief(self, change: Change, context: &ChangeContext) -> Sentence {
         let terminology = self.terminology();
-        let ChangeContext { quorum_size: need, voters, running_voter_count: left, role, epoch: term, .. } =
-            *context;
+        let ChangeContext { quorum_size: need, voters, running_voter_count: left, role, epoch: term, .. } = *context;
         let ChangeContext { leader, stopped_leader, write, is_connected, is_conflicting, .. } = *context;
         let term_name = |term| self.term(term);
         match change {
-            Change::Elected { leader, .. } if voters == ReplicaSet::only(leader) => tr!(for self, "brief-elected-alone"),
+            Change::Elected { leader, .. } if voters == ReplicaSet::only(leader) => {
+                tr!(for self, "brief-elected-alone")
+            }
             Change::Elected { leader, .. } => tr!(for self, "brief-elected", leader, need),
             Change::Campaigns(node) if context.is_forced => tr!(for self, "brief-forced-timeout", node),
             Change::Campaigns(node) => tr!(for self, "brief-timeout", node),

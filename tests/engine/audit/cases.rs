@@ -390,7 +390,9 @@ pub const WIPED_VOTERS_SEED: u64 = 4522;
 /// A changed run in which a candidate keeps its own vote, so that the other node cannot win.
 pub const KEPT_VOTE_SEED: u64 = 2122;
 /// A troubled run in which a removed node redirects the client to another removed node.
-pub const REDIRECT_LOOP_SEED: u64 = 5613;
+pub const REDIRECT_LOOP_SEED: u64 = 2477;
+/// A changed run in which a voter that compares only the last terms rejects a candidate.
+pub const LOWER_LAST_TERM_SEED: u64 = 1;
 
 pub fn stalls() -> impl Iterator<Item = Run> {
     let runs = [

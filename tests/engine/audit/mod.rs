@@ -124,6 +124,7 @@ fn rules_and_headlines_are_true_after_every_event() {
     let mut report = Report::default();
     let random = seeds(150).map(runs::random).chain(seeds(78).map(runs::changed));
     let random = random.chain(seeds(40).map(runs::small)).chain(seeds(40).map(runs::one_way));
+    let random = random.chain([runs::changed_by(Some(Variant::LastTermOnly), cases::LOWER_LAST_TERM_SEED)]);
     for run in sample(random.chain(runs::demonstrations()).chain(cases::runs())) {
         audit_events(run, &mut report);
     }
@@ -200,6 +201,7 @@ fn headlines_about_reads_members_snapshots_and_retries_are_true() {
     let mut report = Report::default();
     let scenes = seeds(20).map(staging::successions).chain(seeds(120).map(staging::refusals));
     let scenes = scenes.chain(seeds(40).map(staging::abandoned_kraft_leader));
+    let scenes = scenes.chain(seeds(12).map(staging::hasty_changes));
     for run in seeds(200).map(staging::rest_of_the_paper).chain(scenes) {
         audit_headlines(run, &mut report);
     }

@@ -427,7 +427,8 @@ const REQUESTS: &[(&str, Check)] = &[
         it.is_committed_again()
     }),
     ("The read waits. {nodes} must first hear from the leader how much is committed.", |it| {
-        has_role(it.sim, it.node(0), RoleKind::Follower)
+        // A pre-vote does not change the term, so the node still accepts the leader's response.
+        [RoleKind::Follower, RoleKind::Prospective].into_iter().any(|role| has_role(it.sim, it.node(0), role))
     }),
     ("The read waits. {nodes} must first commit an entry from its own term.", |it| {
         let (node, log) = (it.node(0), log(it.sim, it.node(0)));

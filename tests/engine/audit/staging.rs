@@ -359,6 +359,19 @@ pub fn refusals(seed: u64) -> Run {
     lecture.session.run()
 }
 
+/// A leader is asked to add a node before it has committed its first entry, or its previous change.
+pub fn hasty_changes(seed: u64) -> Run {
+    let family = Random::new(seed).pick(&Family::ALL);
+    let mut lecture = Lecture::new(with_spare_node(family, 4, seed), Pace::Button);
+    let change = |change, node| Command::ChangeMembers { replica: id(1), change, nodes: ReplicaSet::only(id(node)) };
+    lecture.time_out(1).play_until(|sim| sim.leader().is_some());
+    if seed.is_multiple_of(2) {
+        lecture.deliver_all().write(1).deliver_all().act(change(MemberChange::Remove, 2));
+    }
+    lecture.act(change(MemberChange::Add, 4)).deliver_all();
+    lecture.session.run()
+}
+
 /// A KRaft leader is cut off until it resigns, or crashes just before a forced timeout.
 pub fn abandoned_kraft_leader(seed: u64) -> Run {
     let mut lecture = Lecture::new(Run::of(Family::KRaft).at_start(seed), Pace::Button);

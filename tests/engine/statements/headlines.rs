@@ -43,7 +43,8 @@ fn headlines_count_the_right_nodes() {
 fn a_stall_is_reported_only_after_it_has_lasted_and_also_after_rewinding() {
     let mut session = cases::leader_that_cannot_receive();
     session.run_ms(5_000);
-    let (early, before) = (session.position(), "x = 1 has reached a majority. Node 1 does not hear back from a majority.");
+    let (early, before) =
+        (session.position(), "x = 1 has reached a majority. Node 1 does not hear back from a majority.");
     assert_eq!(headline(&session), before);
     session.run_ms(2_000);
     assert_eq!(

@@ -161,7 +161,7 @@ pub(super) fn explain(
 fn is_abandoned(trace_index: &TraceIndex<'_>, evidence: &ElectionEvidence) -> bool {
     // A quiet follower may have found the leader again.
     let signs_of =
-        |node: ReplicaId| Some(&evidence.followers[node.index()]).filter(|_| !evidence.quiet_followers.contains(node));
+        |node: ReplicaId| (!evidence.quiet_followers.contains(node)).then_some(&evidence.followers[node.index()]);
     let Some(gave_up_at) = trace_index.nodes.iter().filter_map(|node| signs_of(node)?.gave_up_at).max() else {
         return false;
     };

@@ -57,7 +57,9 @@ pub fn for_student(work: &StudentWork, lessons: &[Lesson]) -> Html {
         html! {
             <li>
                 <a {href}>{ rule_name(rule) }</a>
-                <small>{ label!("assignment-problem-numbers", count = problem_numbers.len(), numbers = numbers) }</small>
+                <small>
+                    { label!("assignment-problem-numbers", count = problem_numbers.len(), numbers = numbers) }
+                </small>
             </li>
         }
     };
@@ -65,10 +67,7 @@ pub fn for_student(work: &StudentWork, lessons: &[Lesson]) -> Html {
     html! {
         <>
             { challenge_list(&work.assignment, &work.solution_links, &work.help_counts, lessons, &href) }
-            if !mistake_rows.is_empty() {
-                <h2>{ label!("assignment-review-lessons") }</h2>
-                <ul>{ mistake_rows }</ul>
-            }
+            if !mistake_rows.is_empty() { <h2>{ label!("assignment-review-lessons") }</h2><ul>{ mistake_rows }</ul> }
         </>
     }
 }

@@ -112,7 +112,7 @@ fn a_document_that_is_not_valid_text_is_refused() {
 #[test]
 fn a_log_that_is_not_valid_text_opens_with_a_note() {
     let mut visit = Visit::new("");
-    let log = "{\"node\":\"ELEI\u{fffd}\u{fffd}O\",\"role\":\"leader\",\"term\":1}";
+    let log = "{\"node\":\"a\",\"role\":\"leader\",\"term\":1}\nELEI\u{fffd}\u{fffd}O";
     visit.send(PageMsg::CheckLogs(CheckLogsMsg::OpenUndecodable(log.to_owned())));
     assert!(visit.page.imported_logs.unwrap().summary().contains("One line has unreadable characters"));
 }

@@ -11,6 +11,7 @@ use crate::app::stage::playback::model::repeats::RepeatedOutcome;
 use crate::app::stage::run::model::context::RunContext;
 use crate::app::stage::run::model::protocol_view::Pane;
 use crate::app::stage::steps::view::move_names::series_name;
+use crate::cause::Topic;
 use crate::moves::series_at;
 use crate::report::inputs::as_if_scheduled;
 use crate::report::narration::headline::headline;
@@ -139,7 +140,9 @@ fn simple_line(run: RunContext<'_>, session: &Session, statement: &Statement, na
     if run.callout.is_some() {
         return Sentence::default();
     }
-    if !is_single_event(run) && !(supports_headline && has_other_event(session, statement)) {
+    // One rejection does not explain why a candidate cannot win.
+    let needs_reason = statement.focus.topic == Topic::Defeat && !reason.is_empty();
+    if !is_single_event(run) && (needs_reason || !supports_headline || !has_other_event(session, statement)) {
         return reason;
     }
     narration.line().first_sentence()

@@ -128,6 +128,9 @@ fn a_hopeless_pre_vote_says_why() {
         sandbox.stated_result(),
         "Node 2 cannot win its pre-vote. Node 3 still has a leader, and node 1 is unreachable."
     );
+    let recipient = Sandbox::linked(&sandbox.session().run());
+    let line = recipient.visit.page.source().narration().unwrap().brief.plain(&[]);
+    assert_eq!(line, "Node 3 still has a leader, and node 1 is unreachable.");
 }
 
 #[test]

@@ -79,6 +79,7 @@ callout-rejections = I needed { $needed }, but { $all ->
 callout-tally = I have { $tally } but need { $need }.
 callout-no-votes = I need { $needed } and have none.
 callout-enough-votes = I have { $tally }, which is a majority.
+callout-enough-pre-votes = A majority granted me pre-votes. Now I need real votes.
 callout-sole-vote = I needed only { $tally }.
 callout-old-voters = the old configuration
 callout-new-voters = the new configuration

@@ -3,6 +3,7 @@
 callout-voted--kept-vote = Under the changed rule, my vote for node { $node } still stands in { $term }.
 callout-voted-for-self--kept-vote = Under the changed rule, my vote for myself still stands in { $term }.
 callout-enough-votes--quorum = I have { $tally }, which is a quorum.
+callout-enough-pre-votes--quorum = A quorum granted me pre-votes. Now I need real votes.
 callout-replicated--quorum = A quorum has it, and it’s from my current { $term_word }.
 callout-replicated--unverified-match = I assume enough nodes have it, and it’s from my current { $term_word }.
 callout-joint-replicated--unverified-match = I assume it’s on a majority of both the old and the new voters.

@@ -100,8 +100,14 @@ election-silent = { $count ->
 repeats-pre-votes-granted = { $nodes } granted { $count } pre-votes in a row.
 repeats-rejections-sent = { $nodes } rejected { $count } requests in a row.
 repeats-rejections-received = { $nodes } got { $count } rejections in a row.
-repeats-pre-votes-received = { $nodes } got { $count } pre-votes in a row.
-repeats-votes-received = { $nodes } got { $count } votes in a row.
+repeats-pre-votes-received = { $node_count ->
+        [one] { $nodes } got { $count } more pre-votes.
+       *[other] { $nodes } got { $count } more pre-votes between them.
+    }
+repeats-votes-received = { $node_count ->
+        [one] { $nodes } got { $count } more votes.
+       *[other] { $nodes } got { $count } more votes between them.
+    }
 headline-no-leader = There is no leader.
 headline-controller-count = { $count ->
         [one] { $count } controller

@@ -64,6 +64,7 @@ callout-rejections = 我需要 { $needed }，可 { $all } 个投票者中已经�
 callout-tally = 需要 { $need } 票，我才拿到 { $tally }。
 callout-no-votes = 需要 { $needed }，我还一票都没有。
 callout-enough-votes = 我拿到了 { $tally }，已经过半。
+callout-enough-pre-votes = 过半的节点给了我预投票，现在我需要正式的选票。
 callout-sole-vote = 我只需要 { $tally }，现在已经拿到了。
 callout-old-voters = 旧配置
 callout-new-voters = 新配置

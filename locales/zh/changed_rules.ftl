@@ -3,6 +3,7 @@
 callout-voted--kept-vote = 按修改后的规则，我之前投给节点 { $node } 的票在{ $term } 仍然有效。
 callout-voted-for-self--kept-vote = 按修改后的规则，我之前投给自己的票在{ $term } 仍然有效。
 callout-enough-votes--quorum = 我拿到了 { $tally }，票数已经够了。
+callout-enough-pre-votes--quorum = 预投票已达到选举法定人数，现在我需要正式的选票。
 callout-replicated--quorum = 它是当前{ $term_word }写入的，副本也够数了。
 callout-replicated--unverified-match = 这一条是当前{ $term_word }写入的，但我没核实副本够不够，就直接提交了。
 callout-joint-replicated--unverified-match = 我假定新旧配置中都已有过半的节点保存了它。

@@ -69,8 +69,14 @@ election-silent = { $nodes } 的选票送不到
 repeats-pre-votes-granted = { $nodes } 接连同意了 { $count } 个预投票请求。
 repeats-rejections-sent = { $nodes } 接连拒绝了 { $count } 个请求。
 repeats-rejections-received = { $nodes } 接连被拒绝了 { $count } 次。
-repeats-pre-votes-received = { $nodes } 在预投票中接连拿到 { $count } 票。
-repeats-votes-received = { $nodes } 接连收到 { $count } 张选票。
+repeats-pre-votes-received = { $node_count ->
+        [1] { $nodes } 在预投票中又拿到 { $count } 票。
+       *[other] { $nodes } 在预投票中一共又拿到 { $count } 票。
+    }
+repeats-votes-received = { $node_count ->
+        [1] { $nodes } 又收到 { $count } 张选票。
+       *[other] { $nodes } 一共又收到 { $count } 张选票。
+    }
 headline-no-leader = 目前没有领导者。
 headline-controller-count = { $count } 个控制器
 headline-node-count = { $count } 个节点

@@ -4,6 +4,7 @@
 use super::page::Page;
 use super::source::choice::source_in;
 use super::source::interface::Side;
+use crate::app::stage::callout::view::content::Callout;
 use crate::app::stage::cluster::view::arrows::MessageDetails;
 use crate::app::stage::cluster::view::arrows::labels::Attention;
 use crate::app::stage::cluster::view::field_texts::field_text;
@@ -60,6 +61,7 @@ pub(crate) fn message_details(page: &Page, pointed_message: Option<FlightName>) 
     if !is_fast_forwarding {
         entries.extend(page.source().carried_entries());
     }
-    let attention = Attention { narrated, ..page.context().attention(pointed_message) };
+    let stated_vote = page.callout.as_ref().and_then(Callout::stated_vote);
+    let attention = Attention { narrated, stated_vote, ..page.context().attention(pointed_message) };
     MessageDetails { entries, attention, is_playing: page.is_moving() }
 }

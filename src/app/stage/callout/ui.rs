@@ -2,7 +2,7 @@
 //! node gets a halo, and the nodes that it counted towards a majority get a paler one and a check mark.
 
 use super::view::content::Callout;
-use super::view::placement::{Bubble, LINE_HEIGHT};
+use super::view::placement::{Bubble, LINE_HEIGHT, TAIL_HALF_WIDTH};
 use crate::app::stage::cluster::ui::drawing::Annotation;
 use crate::app::stage::cluster::ui::marks::mark;
 use crate::app::stage::cluster::ui::svg::{px, rounded_rect, text_line};
@@ -38,8 +38,8 @@ fn counted_positions<'a>(
 
 /// The triangle that points from the bubble to its node.
 fn tail(&Bubble { tail: [root, tip], font_size, .. }: &Bubble) -> Html {
-    // The base is perpendicular to the tail, and reaches 0.55 em to each side of its root.
-    let scale = 0.55 * font_size / distance(root, tip);
+    // The base is perpendicular to the tail.
+    let scale = TAIL_HALF_WIDTH * font_size / distance(root, tip);
     let corner =
         |signed_scale: f64| point((root.0 + signed_scale * (tip.1 - root.1), root.1 - signed_scale * (tip.0 - root.0)));
     html! { <path class="callout-tail" d={format!("M{}L{}L{}Z", corner(scale), point(tip), corner(-scale))} /> }

@@ -189,7 +189,13 @@ pub static ALL: &[(&str, Claim)] = &[
     ("I needed only 1 (?:pre-)?vote.", |event, _| {
         matches!(event.tallies(false)[..], [[1, _, 1]]) && event.follows(true) && event.marks_voters()
     }),
-    ("I have {n} (?:pre-)?votes?, which is a majority.", |event, values| {
+    ("A majority granted me pre-votes. Now I need real votes.", |event, _| {
+        matches!(event.tallies(false)[..], [[have, _, need]] if have >= need)
+            && event.is().role == RoleKind::Candidate
+            && event.follows(true)
+            && event.marks_voters()
+    }),
+    ("I have {n} votes?, which is a majority.", |event, values| {
         matches!(event.tallies(false)[..], [[have, _, need]] if have == values[0] && have >= need)
             && event.follows(true)
             && event.marks_voters()

@@ -103,7 +103,7 @@ fn draw_symbol(symbol: LegendSymbol) -> Html {
             let line_path = "M-50 -30Q-20 20 50 30";
             html! {
                 <>
-                    <path class="partition-band" d={line_path} />
+                    <path class="partition-band" d={line_path} stroke-width="13" />
                     <path class="partition-line" d={line_path} />
                 </>
             }

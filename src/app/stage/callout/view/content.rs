@@ -159,6 +159,11 @@ impl Callout {
         offset.is_some_and(|offset| commits::is_harmless_doubt(sim, self.node, self.outcome, offset))
     }
 
+    /// The voter and the candidate, if it grants or denies a vote.
+    pub(crate) fn stated_vote(&self) -> Option<(ReplicaId, ReplicaId)> {
+        matches!(self.outcome, Outcome::GrantVote | Outcome::RejectVote).then_some((self.node, self.peer?))
+    }
+
     fn cites_changed_rule(&self) -> bool {
         self.reason.is_ignored || self.reason.text.starts_with(&label!("callout-changed-rule"))
     }

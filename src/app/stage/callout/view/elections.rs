@@ -142,6 +142,8 @@ pub(super) fn tally(speaker: Speaker<'_>) -> Option<Statement> {
         Some(need) if vote_count == 0 => label!("callout-no-votes", needed = votes_text(need)),
         Some(need) if vote_count < need => label!("callout-tally", tally = votes_text(vote_count), need = need),
         Some(1) if vote_count == 1 => label!("callout-sole-vote", tally = votes_text(vote_count)),
+        // The ballot beside the node already counts the votes of its election.
+        Some(_) if is_pre_vote => label!(for speaker.phrases(), "callout-enough-pre-votes"),
         Some(_) => label!(for speaker.phrases(), "callout-enough-votes", tally = votes_text(vote_count)),
         None if is_lost => label!("callout-joint-rejections"),
         None => match joint_shortfall(granted_by, voters.both()?) {

@@ -11,6 +11,7 @@ use crate::app::stage::cluster::view::layout::{NodePosition, SceneLayout};
 use crate::app::stage::cluster::view::lines::{line_width, wrap};
 use crate::app::stage::cluster::view::placement::{Point, distance, float, interpolate};
 use crate::app::stage::cluster::view::scene::Scene;
+use crate::app::stage::cluster::view::space::{Disc, Space};
 use std::f64::consts::TAU;
 use std::ops::RangeInclusive;
 
@@ -27,6 +28,8 @@ const LINE_WIDTHS: RangeInclusive<u8> = 9..=34;
 const HEADING_WIDTHS: RangeInclusive<u8> = 4..=34;
 /// The distance between a bubble and its node's timer.
 const TAIL_REM: f64 = 0.8;
+/// Half the width of the tail at its root, in units of the font size.
+pub const TAIL_HALF_WIDTH: f64 = 0.55;
 /// The longer distances that are tried where notes or arrows are in the way.
 const LONG_TAILS_REM: [f64; 3] = [2.0, 3.5, 5.0];
 /// The least distance from an arrow, in pixels.
@@ -92,10 +95,8 @@ fn places_by_distance(point: Point, half_size: Point, (width, height): Point) ->
 enum Fit {
     Whole,
     Heading,
-    /// The tail may be long, and may pass below a note.
+    /// The tail may be long.
     DistantHeading,
-    /// The tail may also cross a partition.
-    HeadingAnywhere,
 }
 
 /// Places the callout of a running picture. `None` if that is too narrow for bubbles, or full.
@@ -103,7 +104,7 @@ pub fn place_bubble(callout: &Callout, scene: &Scene, layout: &SceneLayout, arro
     if callout.needs_reason() {
         return place_whole_bubble(callout, scene, layout, arrows);
     }
-    [Fit::Whole, Fit::Heading, Fit::DistantHeading, Fit::HeadingAnywhere]
+    [Fit::Whole, Fit::Heading, Fit::DistantHeading]
         .into_iter()
         .find_map(|fit| place(callout, fit, scene, layout, arrows))
 }
@@ -116,28 +117,22 @@ pub fn place_whole_bubble(callout: &Callout, scene: &Scene, layout: &SceneLayout
 fn place(callout: &Callout, fit: Fit, scene: &Scene, layout: &SceneLayout, arrows: &Arrows) -> Option<Bubble> {
     let (rem, node_index) = (layout.area().rem, scene.nodes.iter().position(|node| node.id == callout.node)?);
     let node_layout = layout.nodes.get(node_index).filter(|_| layout.area().width >= PICTURE_WIDTH_MIN_PX)?;
-    let (speaker, font_size, taken_areas) =
-        (&layout.positions[node_index], FONT_REM * rem, layout.reserved_areas(scene));
-    let is_beside_node = matches!(fit, Fit::Whole | Fit::Heading);
+    let (speaker, font_size) = (&layout.positions[node_index], FONT_REM * rem);
+    let mut space = Space::before_labels(scene, layout);
+    space.add_areas(arrows.label_areas());
     let has_clear_tail = |rect: Rect| {
-        let [root, tip] = tail(rect, speaker, 0.7 * rem);
-        let tail_points = [0.1, 0.3, 0.5, 0.7].map(|fraction| interpolate(root, tip, fraction));
-        let is_on_note = |&point: &Point| taken_areas.iter().any(|area| area.overlaps(&Rect::square(point, 2.0)));
-        let is_on_node = |&point: &Point| {
-            let mut other_nodes = layout.positions.iter().filter(|position| position.centre != speaker.centre);
-            other_nodes.any(|position| distance(position.centre, point) < position.measures.outer_radius)
-        };
-        !tail_points.iter().any(|point| is_on_node(point) || is_beside_node && is_on_note(point))
-            && (fit == Fit::HeadingAnywhere || layout.partition_lines.crossings(root, tip).next().is_none())
+        let speaker_disc = Disc { centre: speaker.centre, radius: speaker.measures.outer_radius };
+        let discs = Disc::along(tail(rect, speaker, 0.7 * rem), [TAIL_HALF_WIDTH * font_size, 0.0]);
+        let mut between = discs.filter(|disc| rect.distance(disc.centre) > 0.0 && !disc.touches_disc(speaker_disc));
+        between.all(|disc| space.is_disc_free(disc))
     };
     let is_free = |&rect: &Rect| {
         let (half_width, half_height) = rect.half_size;
-        layout.is_between_nodes(rect)
-            && 2.0 * half_width < layout.area().width - rem
-            && !taken_areas.iter().any(|area| area.overlaps(&rect))
-            && has_clear_tail(rect)
-            && !layout.is_on_wall(scene, rect)
+        2.0 * half_width < layout.area().width - rem
+            && space.is_free(rect)
+            && !layout.is_on_blocked_link(scene, rect)
             && !arrows.touch(Rect { half_size: (half_width + ARROW_GAP, half_height + ARROW_GAP), ..rect })
+            && has_clear_tail(rect)
     };
     let reason = (fit == Fit::Whole).then(|| callout.explanation());
     let wrappings = wrappings(&callout.heading(), reason.as_deref());
@@ -155,7 +150,7 @@ fn place(callout: &Callout, fit: Fit, scene: &Scene, layout: &SceneLayout, arrow
         };
         wrappings.iter().rev().filter_map(bubble).collect()
     };
-    if !is_beside_node {
+    if fit == Fit::DistantHeading {
         let nearest_places = bubbles(&|half_size| {
             places_by_distance(speaker.centre, half_size, layout.picture_size).into_iter().find(is_free)
         });

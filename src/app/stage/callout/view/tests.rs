@@ -104,7 +104,7 @@ fn a_callout_covers_no_partition_and_no_blocked_link() {
             let Some(Bubble { rect, .. }) = place_bubble(&callout, scene, &layout, &arrows) else { continue };
             bubble_count += 1;
             let case = format!("node {voter} speaks, node {other} is cut off, width {width}");
-            assert!(!layout.partition_lines.touch(rect), "{case}");
+            assert!(!layout.partition_lines.band(layout.wall_width()).any(|disc| disc.touches(rect)), "{case}");
             for link in &scene.links {
                 let ((start, _), (left, right)) =
                     (layout.link_ends(scene, link).unwrap(), layout.wall_ends(scene, link).unwrap());

@@ -234,9 +234,9 @@ impl Motion {
             state.prepared_for.as_ref().filter(|(_, old_layout)| old_layout.positions == layout.positions);
         let is_same_scene = same_layout.is_some_and(|(old_scene, _)| old_scene == scene);
         let is_crowded = scene.nodes.len() > DETAILED_NODES_MAX;
-        // The marks and the labels also depend on the nodes' notes, and on how far the arrows have come.
-        let has_same_notes = same_layout.is_some_and(|(_, old_layout)| old_layout.nodes == layout.nodes);
-        if is_same_scene && has_same_notes && state.details == *details && (is_crowded || state.arrows.at_us == at_us) {
+        // The marks and the labels also depend on the other texts, and on how far the arrows have come.
+        let has_same_texts = same_layout.is_some_and(|(_, old_layout)| Rc::ptr_eq(old_layout, layout));
+        if is_same_scene && has_same_texts && state.details == *details && (is_crowded || state.arrows.at_us == at_us) {
             return;
         }
         let previous_arrows = same_layout.map(|_| state.arrows.clone()).unwrap_or_default();

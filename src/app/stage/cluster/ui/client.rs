@@ -101,11 +101,7 @@ pub fn client_figures(
     let draw_client = |(client, number): (&NamedClient, u8)| {
         let centre = layout.client_position(number)?;
         let receipt = request_receipt.filter(|receipt| receipt.client == number);
-        // Inside the ring, the name is hidden if an arrow or a partition crosses it.
-        let is_name_crossed = layout
-            .client_caption_area(number)
-            .is_some_and(|area| arrows.touch(area) || layout.partition_lines.touch(area));
-        let has_name = !is_name_crossed && (is_numbered || receipt.is_none());
+        let has_name = (is_numbered || receipt.is_none()) && !layout.is_client_name_covered(number, scene, arrows);
         // The figure gives way to a message that passes it.
         let is_covered = scene_client.is_some() && !is_in_corner && arrows.cover(Rect::square(centre, 0.8 * radius));
         let accessible_name = match scene_client {

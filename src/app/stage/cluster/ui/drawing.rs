@@ -15,13 +15,14 @@ use super::notes::notes;
 use super::term_colours::term_class;
 use crate::app::common::ui::browser;
 use crate::app::stage::cluster::model::actions::{ClusterAction, Selected};
-use crate::app::stage::cluster::ui::svg::{ClusterInput, text_line};
+use crate::app::stage::cluster::ui::svg::{ClusterInput, px, text_line};
 use crate::app::stage::cluster::view::arrows::{Arrow, Arrows, DETAILED_NODES_MAX};
 use crate::app::stage::cluster::view::bands::Band;
 use crate::app::stage::cluster::view::clients::NamedClient;
 use crate::app::stage::cluster::view::key::Symbol;
 use crate::app::stage::cluster::view::layout::SceneLayout;
 use crate::app::stage::cluster::view::narrated::Emphasis;
+use crate::app::stage::cluster::view::partitions;
 use crate::app::stage::cluster::view::placement::TEXT_REM;
 use crate::app::stage::cluster::view::request_receipt::RequestReceipt;
 use crate::app::stage::cluster::view::scene::Scene;
@@ -234,11 +235,12 @@ fn partition_lines(layout: &SceneLayout, on_press: Option<&Callback<ClusterInput
             ClusterInput::Select(Selected::Partition)
         })
     });
+    let path = partitions::path(&layout.visible_cuts());
     html! {
         if !layout.partition_lines.is_empty() {
             <g class="partition" role="button" tabindex="0" aria-label={label!("legend-partition")} {onclick}>
-                <path class="partition-band" d={layout.partition_lines.path()} />
-                <path class="partition-line" d={layout.partition_lines.path()} />
+                <path class="partition-band" d={path.clone()} stroke-width={px(layout.wall_width())} />
+                <path class="partition-line" d={path} />
             </g>
         }
     }

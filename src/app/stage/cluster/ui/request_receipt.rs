@@ -3,7 +3,7 @@
 
 use super::marks::mark;
 use super::svg::{rounded_rect, text_line};
-use crate::app::stage::cluster::view::arrows::{Arrows, MarkKind, Rect, Route};
+use crate::app::stage::cluster::view::arrows::{Arrows, MarkKind, Route};
 use crate::app::stage::cluster::view::layout::{SceneLayout, clear_distance};
 use crate::app::stage::cluster::view::placement::{TEXT_REM, distance};
 use crate::app::stage::cluster::view::request_receipt::{RequestReceipt, RequestStatus};
@@ -31,7 +31,6 @@ fn arrow(receipt: &RequestReceipt, scene: &Scene, layout: &SceneLayout) -> Optio
     })
 }
 
-/// The words of a write give way to arrows and nodes. Those of a read are its result, and stay.
 pub fn draw_request_receipt(
     receipt: &RequestReceipt,
     scene: &Scene,
@@ -40,14 +39,9 @@ pub fn draw_request_receipt(
 ) -> Option<Html> {
     let radius = layout.client_radius();
     let font_size = TEXT_REM * layout.area().rem;
-    let (top_x, top_y) = layout.receipt_top()?;
-    let area = Rect {
-        centre: (top_x, top_y + 1.25 * font_size),
-        half_size: (receipt.width() * font_size / 2.0, 1.1 * font_size),
-    };
     // The receipt is drawn relative to its client.
-    let (client_x, client_y) = layout.client_position(receipt.client)?;
-    let words = area.moved_by((-client_x, -client_y));
+    let (client_x, client_y) = layout.client.and(layout.client_position(receipt.client))?;
+    let words = layout.shown_receipt_area(receipt, arrows).map(|area| area.moved_by((-client_x, -client_y)));
     let badge = match receipt.status {
         RequestStatus::Saved | RequestStatus::SavedByRetry | RequestStatus::Answered | RequestStatus::NoValue => {
             MarkKind::Yes
@@ -67,7 +61,7 @@ pub fn draw_request_receipt(
             >
                 { mark(badge, 0.45 * radius) }
             </g>
-            if receipt.is_read || !arrows.touch(area) && layout.is_between_nodes(area) {
+            if let Some(words) = words {
                 <g class="status" transform={translation(words.centre)}>
                     { rounded_rect(words.half_size, 0.3 * font_size) }
                     { text_line(&receipt.request, -0.58 * font_size, font_size) }

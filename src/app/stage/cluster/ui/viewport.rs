@@ -4,7 +4,7 @@
 use super::animation::Motion;
 use crate::app::common::ui::browser;
 use crate::app::stage::cluster::view::arrows::MessageDetails;
-use crate::app::stage::cluster::view::clients::{NamedClient, Receipt};
+use crate::app::stage::cluster::view::clients::NamedClient;
 use crate::app::stage::cluster::view::layout::SceneLayout;
 use crate::app::stage::cluster::view::placement::StageArea;
 use crate::app::stage::cluster::view::request_receipt::RequestReceipt;
@@ -38,20 +38,10 @@ impl Viewport {
             self.layout = Some(Rc::new(SceneLayout::new(scene, area, &self.clients)));
         }
         let Some(layout) = &mut self.layout else { return };
-        let nodes = layout.lay_out_nodes(scene);
-        let receipt = self.clients.first().and_then(|client| client.receipts.last());
-        let receipt_width = receipt.map(Receipt::width).or(self.request_receipt.as_ref().map(RequestReceipt::width));
-        let receipt_half_width = receipt_width.map(|width| width * layout.client_font_size() / 2.0);
-        let client_count = self.client_count.max(1);
-        // Components share the layout, so writing to it makes a copy. Do that only if something has changed.
-        if layout.nodes != nodes
-            || layout.receipt_half_width != receipt_half_width
-            || layout.client_count != client_count
-        {
-            let layout = Rc::make_mut(layout);
-            layout.nodes = nodes;
-            layout.receipt_half_width = receipt_half_width;
-            layout.client_count = client_count;
+        let new_layout = layout.with_texts(scene, self.client_count, &self.clients, self.request_receipt.as_ref());
+        // Components share the layout, and render again if it is replaced.
+        if **layout != new_layout {
+            *layout = Rc::new(new_layout);
         }
         self.motion.prepare(scene, layout, &self.details, at_us, delivered_messages);
     }

@@ -1,6 +1,6 @@
 //! Computes where the nodes, the clients and the partition lines of a
 //! [scene](crate::app::stage::cluster::view::scene::Scene) are drawn, and answers geometric questions about them.
-//! Layout is slow, so the page reuses a [`SceneLayout`] until the nodes, the partition or the size change.
+//! Layout is slow, so the page reuses a [`SceneLayout`] until the nodes, the walls or the size change.
 
 use super::client_placement::ClientPlacement;
 use super::clients::NamedClient;
@@ -9,8 +9,10 @@ use super::node_layout::{NodeLayout, NodeSizes};
 use super::note_place::{NOTES_WIDTH_REM, NotePlace, notes_distance};
 use super::partitions::{Group, PartitionLines};
 use super::placement::{Measures, Point, Rect, StageArea, TEXT_REM, distance, float, interpolate, node_measures};
+use super::request_receipt::RequestReceipt;
 use super::ring::{SPARSE_NODES_MAX, arrange, has_short_notes};
 use super::scene::{Link, Scene};
+use super::space::Disc;
 use super::walls::wall_fraction;
 use crate::raft::ReplicaId;
 use crate::sim::client_number;
@@ -26,18 +28,19 @@ pub struct NodePosition {
 
 /// Everything on which a layout depends. It can be reused for as long as these stay the same.
 #[derive(Clone, Debug, PartialEq)]
-struct LayoutInputs {
+pub(super) struct LayoutInputs {
     area: StageArea,
     /// The position of each node of the scene on the ring, which follows their ids and not their roles.
-    ring_slots: Vec<usize>,
+    pub ring_slots: Vec<usize>,
     groups: Vec<Group>,
+    links: Vec<Link>,
     has_client: bool,
 }
 
 /// The positions of everything in a scene but its messages.
 #[derive(Clone, Debug, PartialEq)]
 pub struct SceneLayout {
-    inputs: LayoutInputs,
+    pub(super) inputs: LayoutInputs,
     /// The nodes, in the order of the scene.
     pub positions: Vec<NodePosition>,
     /// The radius of a node.
@@ -52,8 +55,8 @@ pub struct SceneLayout {
     pub(crate) nodes: Vec<NodeLayout>,
     /// How many clients stand around the position `client`.
     pub(crate) client_count: u8,
-    /// Half the width of the receipt below them.
-    pub(crate) receipt_half_width: Option<f64>,
+    /// The place of their receipt.
+    pub(super) receipt_area: Option<Rect>,
     /// Set if two clients are drawn beside the nodes, instead of one inside their ring.
     pub(crate) client_placement: Option<ClientPlacement>,
 }
@@ -65,13 +68,14 @@ impl LayoutInputs {
             area: *area,
             ring_slots: scene.nodes.iter().map(|node| ring_slot(node.id)).collect(),
             groups: scene.groups.clone(),
+            links: scene.links.clone(),
             has_client: scene.client.is_some(),
         }
     }
 
     /// The side of the partition for each position on the ring, and the side to which the ring's inside belongs: the
     /// client's, or else the largest. That is `usize::MAX` if the client is cut off from all nodes.
-    fn sides(&self) -> (Vec<usize>, usize) {
+    pub fn sides(&self) -> (Vec<usize>, usize) {
         let mut sides = vec![0; self.ring_slots.len()];
         for (side, group) in self.groups.iter().enumerate() {
             group.nodes.iter().for_each(|&node_index| sides[self.ring_slots[node_index]] = side);
@@ -99,19 +103,15 @@ const DIVIDING_LINE_MIN: f64 = 0.35;
 /// The height of the [key](super::key) below the nodes, and the least size of a picture that has one.
 const KEY_HEIGHT_REM: f64 = 1.3;
 const KEY_FROM_REM: Point = (17.0, 11.0);
-/// Several clients inside the ring stand in rows of this length. The first row is the lowest.
-const CLIENTS_PER_ROW: u8 = 3;
-/// The least distance between two of them in pixels, so that a finger can select each.
-const CLIENT_SPACING_MIN: f64 = 28.0;
 /// Half the length of the wall on a blocked link, in node radii.
 const WALL_HALF_LENGTH: f64 = 0.55;
-/// The distance in pixels that clears the width of a wall's line.
-const WALL_GAP: f64 = 4.0;
+/// The distance in pixels that clears the width of a link's line.
+const LINK_GAP: f64 = 4.0;
 
 impl SceneLayout {
     pub(crate) fn new(scene: &Scene, area: &StageArea, clients: &[NamedClient]) -> Self {
         let inputs = LayoutInputs::of(scene, area);
-        let (sides, inner_side) = inputs.sides();
+        let (sides, _) = inputs.sides();
         let has_key = area.width >= KEY_FROM_REM.0 * area.rem && area.height >= KEY_FROM_REM.1 * area.rem;
         let area = &StageArea { height: area.height - if has_key { KEY_HEIGHT_REM * area.rem } else { 0.0 }, ..*area };
         let (placement, partition_lines, client_placement, ring) = if let [left, right] = clients {
@@ -121,11 +121,7 @@ impl SceneLayout {
             (placement, partition_lines, Some(client_placement), None)
         } else {
             let (placement, ring) = arrange(sides.len(), area);
-            let mut partition_lines = PartitionLines::new(&sides, inner_side, ring.as_ref(), &placement, area);
-            if sides.len() == 2 && !inputs.has_client {
-                partition_lines.straighten();
-            }
-            (placement, partition_lines, None, ring)
+            (placement, PartitionLines::default(), None, ring)
         };
         let (radius, rem) = (placement.radius, area.rem);
         let place_node = |&ring_slot: &usize| {
@@ -147,15 +143,31 @@ impl SceneLayout {
             note_places: inputs.ring_slots.iter().map(note_place).collect(),
             nodes: Vec::new(),
             client_count: 1,
-            receipt_half_width: None,
+            receipt_area: None,
             client_placement,
             inputs,
         };
-        Self { nodes: layout.lay_out_nodes(scene), ..layout }
+        let mut layout = Self { nodes: layout.lay_out_nodes(scene), ..layout };
+        if layout.client_placement.is_none() {
+            layout.add_walls(scene, ring.as_ref());
+        }
+        layout
+    }
+
+    /// The same layout for another event: with the current notes, number of clients and receipt.
+    pub(crate) fn with_texts(
+        &self,
+        scene: &Scene,
+        client_count: u8,
+        named_clients: &[NamedClient],
+        request: Option<&RequestReceipt>,
+    ) -> Self {
+        let layout = Self { nodes: self.lay_out_nodes(scene), client_count: client_count.max(1), ..self.clone() };
+        Self { receipt_area: layout.place_receipt(scene, named_clients, request), ..layout }
     }
 
     /// The layout of each node of the scene.
-    pub(crate) fn lay_out_nodes(&self, scene: &Scene) -> Vec<NodeLayout> {
+    fn lay_out_nodes(&self, scene: &Scene) -> Vec<NodeLayout> {
         let narrowest_place = self.note_places.iter().map(|place| place.width).fold(f64::INFINITY, f64::min);
         let has_short_notes =
             has_short_notes(self.positions.len(), &StageArea { height: self.picture_size.1, ..*self.area() });
@@ -185,44 +197,15 @@ impl SceneLayout {
         1.25 * self.mark_radius()
     }
 
-    /// Half the size of the client's figure.
-    pub(crate) fn client_radius(&self) -> f64 {
-        let radius_inside_ring = (0.45 * self.radius).clamp(10.0, 1.1 * self.inputs.area.rem.max(10.0));
-        self.client_placement.map_or(radius_inside_ring, |client_placement| client_placement.figure_radius())
+    /// The width of the band that shows a partition.
+    pub(crate) fn wall_width(&self) -> f64 {
+        (0.42 * self.radius).min(1.25 * self.area().rem).max(6.0)
     }
 
-    pub(crate) fn client_font_size(&self) -> f64 {
-        self.client_placement.map_or(0.8125 * self.area().rem, |client_placement| client_placement.font_size)
-    }
-
-    /// The area of the name below a client inside the ring. One of several has only its number there.
-    pub(crate) fn client_caption_area(&self, client_index: u8) -> Option<Rect> {
-        let (x, y) = self.client.and(self.client_position(client_index))?;
-        let rem = self.area().rem;
-        let half_width = if self.client_count > 1 { 0.35 * rem } else { 1.35 * rem };
-        Some(Rect { centre: (x, y + 0.7 * self.client_radius() + 0.5 * rem), half_size: (half_width, 0.35 * rem) })
-    }
-
-    /// Where the receipt below the clients inside the ring begins. It replaces a single client's name, but not the numbers.
-    pub(crate) fn receipt_top(&self) -> Option<Point> {
-        let (x, y) = self.client?;
-        let numbers_height = if self.client_count > 1 { self.area().rem } else { 0.0 };
-        Some((x, y + 0.7 * self.client_radius() + numbers_height))
-    }
-
-    /// The centre of a client's figure. Inside the ring, a client that is not drawn shares the last figure.
-    pub(crate) fn client_position(&self, client_index: u8) -> Option<Point> {
-        if let Some(client_placement) = self.client_placement {
-            return client_placement.client_centres.get(usize::from(client_index)).copied();
-        }
-        let (x, y) = self.client?;
-        let index = client_index.min(self.client_count - 1);
-        let row = index / CLIENTS_PER_ROW;
-        let row_length = (self.client_count - row * CLIENTS_PER_ROW).min(CLIENTS_PER_ROW);
-        let columns_from_middle = f64::from(index % CLIENTS_PER_ROW) - f64::from(row_length - 1) / 2.0;
-        let spacing = (2.1 * self.client_radius()).max(CLIENT_SPACING_MIN);
-        let row_height = 1.8 * self.client_radius() + self.area().rem;
-        Some((x + columns_from_middle * spacing, y - f64::from(row) * row_height))
+    /// The parts of the partition's cuts that are drawn.
+    pub(crate) fn visible_cuts(&self) -> Vec<&[Point]> {
+        let text_areas: Vec<_> = self.nodes.iter().flat_map(NodeLayout::text_areas).collect();
+        self.partition_lines.visible_parts(self.wall_width(), &text_areas)
     }
 
     /// The lines of a notice in the upper left corner, which ends before the top node.
@@ -234,30 +217,6 @@ impl SceneLayout {
             (line, Rect { centre: (font_size, (0.3 + 1.2 * float(index)) * font_size), half_size }.moved_by(half_size))
         };
         text.lines().flat_map(|line| wrap(line, line_width_max)).enumerate().map(place_line).collect()
-    }
-
-    /// The areas of the clients, the walls on links and all text, apart from the messages.
-    pub(crate) fn reserved_areas(&self, scene: &Scene) -> Vec<Rect> {
-        let (rem, client_radius) = (self.area().rem, self.client_radius());
-        let mut areas: Vec<_> = self.nodes.iter().flat_map(NodeLayout::text_areas).collect();
-        areas.extend(self.client_placement.iter().flat_map(ClientPlacement::areas));
-        if scene.client.is_some()
-            && let Some((receipt_x, receipt_y)) = self.receipt_top()
-        {
-            for index in 0..self.client_count {
-                let Some((x, y)) = self.client_position(index) else { continue };
-                areas.extend(self.client_caption_area(index));
-                areas.push(Rect::square((x, y), 0.8 * client_radius));
-                // Words just above the client's head would look like its speech.
-                areas.push(Rect::square((x, y - 1.6 * client_radius), 0.8 * client_radius));
-            }
-            let centre = (receipt_x, receipt_y + 1.5 * rem);
-            areas.extend(self.receipt_half_width.map(|half_width| Rect { centre, half_size: (half_width, rem) }));
-        }
-        let wall_centres = scene.links.iter().filter_map(|link| self.wall_centre(scene, link));
-        areas.extend(wall_centres.map(|centre| Rect::square(centre, 0.4 * self.radius)));
-        areas.extend(self.notice_lines(&scene.changed_rules_notice).into_iter().map(|(_, rect)| rect));
-        areas
     }
 
     /// Whether a rectangle is inside the picture, and outside every node and its timer.
@@ -327,19 +286,11 @@ impl SceneLayout {
         Some(((x - across_x, y - across_y), (x + across_x, y + across_y)))
     }
 
-    /// Whether a rectangle would cover a part of the partition's band, or of a blocked link up to and with its wall.
-    pub(crate) fn is_on_wall(&self, scene: &Scene, rect: Rect) -> bool {
-        const SAMPLES: usize = 16;
-        let is_on_line = |(from, to): (Point, Point)| {
-            let mut points = (0..=SAMPLES).map(|index| interpolate(from, to, float(index) / float(SAMPLES)));
-            points.any(|point| rect.distance(point) < WALL_GAP)
-        };
-        let is_on_link = |link: &Link| {
-            let start = self.link_ends(scene, link).map(|(from, _)| from);
-            start.zip(self.wall_centre(scene, link)).into_iter().chain(self.wall_ends(scene, link)).any(is_on_line)
-        };
-        let band = Rect { half_size: (rect.half_size.0 + WALL_GAP, rect.half_size.1 + WALL_GAP), ..rect };
-        self.partition_lines.touch(band) || scene.links.iter().any(is_on_link)
+    /// Whether a rectangle would cover the line that leads from a node to the wall on a blocked link.
+    pub(crate) fn is_on_blocked_link(&self, scene: &Scene, rect: Rect) -> bool {
+        let line = |link| Some([self.link_ends(scene, link)?.0, self.wall_centre(scene, link)?]);
+        let mut discs = scene.links.iter().filter_map(line).flat_map(|ends| Disc::along(ends, [LINK_GAP; 2]));
+        discs.any(|disc| disc.touches(rect))
     }
 
     /// The indices of the nodes that a drawn line partitions from the rest, and whether the client is on their side.

@@ -6,8 +6,10 @@ pub mod ballot;
 pub mod bands;
 pub mod captions;
 pub mod carried_entries;
+mod client_layout;
 pub mod client_placement;
 pub mod clients;
+mod cuts;
 mod fact_texts;
 pub mod field_texts;
 pub mod key;
@@ -28,6 +30,8 @@ pub mod requests;
 pub mod ring;
 pub mod scene;
 pub mod shapes;
+pub mod space;
+mod wall_layout;
 pub mod walls;
 
 #[cfg(test)]

@@ -1,18 +1,15 @@
-//! Computes the dividing lines, called *cuts*, that show a network partition.
+//! The dividing lines, called *cuts*, that show a network partition.
 //!
-//! The nodes keep their places on the ring, and a cut curves around each arc of neighbours that are on the same side.
-//! If one cut is not enough to tell the sides apart, each node also gets the letter of its side.
+//! The nodes keep their places on the ring, and a [cut](super::cuts) separates each arc of neighbours that are on the
+//! same side. If one cut is not enough to tell the sides apart, each node also gets the letter of its side.
 
-use super::placement::{Placement, Point, Rect, StageArea, float, interpolate};
-use super::ring::Ring;
+use super::placement::{Point, Rect, float, interpolate};
 use super::shapes::{point, polar_point};
-use std::f64::consts::TAU;
+use super::space::Disc;
+use std::ops::Range;
 
 /// The number of straight pieces of a cut.
 const SEGMENTS: usize = 32;
-/// The widest arc of nodes, as a fraction of the ring, that a simple curve cuts off. For a wider one, that curve would
-/// come too near the client in the middle, so the cut makes a detour around it.
-const SIMPLE_ARC_MAX_TURNS: f64 = 0.41;
 
 /// One side of a partition.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -33,109 +30,64 @@ pub struct PartitionLines {
 
 /// The Bézier curve of some control points.
 pub(super) fn bezier_curve(control_points: &[Point]) -> Vec<Point> {
+    let mut points = control_points.to_vec();
     let point_at = |step: usize| {
-        let mut points = control_points.to_vec();
-        while points.len() > 1 {
-            points =
-                points.windows(2).map(|pair| interpolate(pair[0], pair[1], float(step) / float(SEGMENTS))).collect();
+        points.copy_from_slice(control_points);
+        for index in (1..points.len()).rev().flat_map(|count| 0..count) {
+            points[index] = interpolate(points[index], points[index + 1], float(step) / float(SEGMENTS));
         }
         points[0]
     };
     (0..=SEGMENTS).map(point_at).collect()
 }
 
-/// The line from `start` to `end` that separates the nodes clockwise between them from the client's place.
-fn cut_around_arc(ring: &Ring, start: Point, end: Point) -> Vec<Point> {
-    let client_position = ring.client_position();
-    // The direction of a point as seen from the client, in turns clockwise from 12 o'clock.
-    let direction_of = |(x, y): Point| {
-        ((x - client_position.0) / ring.half_size.0).atan2((client_position.1 - y) / ring.half_size.1) / TAU
+/// The arcs of neighbours that are on the same side. `sides` has the side of each position on the ring. The last arc
+/// may continue past the last position.
+pub(super) fn arcs(sides: &[usize]) -> Vec<Range<usize>> {
+    let node_count = sides.len();
+    let starts: Vec<_> = (0..node_count)
+        .filter(|&position| sides[position] != sides[(position + node_count - 1) % node_count])
+        .collect();
+    let ends = starts.iter().copied().skip(1).chain(starts.first().map(|first| first + node_count));
+    starts.iter().zip(ends).map(|(&start, end)| start..end).collect()
+}
+
+/// The letter of each position's side, in the order in which the sides first appear.
+pub(super) fn side_letters(sides: &[usize]) -> Vec<char> {
+    let mut seen_sides = Vec::new();
+    let letter = |&side: &usize| {
+        seen_sides.extend((!seen_sides.contains(&side)).then_some(side));
+        ('A'..).zip(&seen_sides).find_map(|(letter, &other)| (other == side).then_some(letter)).unwrap_or('A')
     };
-    let span_turns = (direction_of(end) - direction_of(start)).rem_euclid(1.0);
-    if span_turns <= SIMPLE_ARC_MAX_TURNS {
-        return bezier_curve(&[start, client_position, end]);
-    }
-    // Four control points lie on a smaller ring around the client, which grows with the span. They are evenly spaced,
-    // from a tenth of a turn after the start to a tenth before the end.
-    let control_point = |step: usize| {
-        let (x, y) =
-            polar_point(0.2 + 0.4 * span_turns, direction_of(start) + 0.1 + (span_turns - 0.2) * float(step) / 3.0);
-        (client_position.0 + x * ring.half_size.0, client_position.1 + y * ring.half_size.1)
-    };
-    bezier_curve(&[start, control_point(0), control_point(1), control_point(2), control_point(3), end])
+    sides.iter().map(letter).collect()
 }
 
 impl PartitionLines {
-    /// Computes the cuts. `sides` has the side of each position on the ring. Each arc gets a cut, except those on
-    /// `inner_side`, which stay connected to the client in the middle. If no node is on that side, the client gets a
-    /// circle, and the largest side stays uncut. Without a `ring`, the nodes are in rows, and only get letters.
-    pub fn new(
-        sides: &[usize],
-        inner_side: usize,
-        ring: Option<&Ring>,
-        placement: &Placement,
-        area: &StageArea,
-    ) -> Self {
-        let (node_count, is_client_alone) = (sides.len(), !sides.contains(&inner_side));
-        let size = |side: &usize| sides.iter().filter(|&other| other == side).count();
-        let largest_side = sides.iter().copied().max_by_key(size).unwrap_or(inner_side);
-        let inner_side = if is_client_alone { largest_side } else { inner_side };
-        let arc_starts: Vec<usize> = (0..node_count)
-            .filter(|&position| sides[position] != sides[(position + node_count - 1) % node_count])
-            .collect();
-        // The sides are lettered in the order in which they first appear.
-        let mut seen_sides = Vec::new();
-        let mut letter = |&side: &usize| {
-            seen_sides.extend((!seen_sides.contains(&side)).then_some(side));
-            ('A'..).zip(&seen_sides).find_map(|(letter, &other)| (other == side).then_some(letter)).unwrap_or('A')
-        };
-        let needs_letters = arc_starts.len() > if ring.is_some() { 2 } else { 0 };
-        let letters = if needs_letters { sides.iter().map(&mut letter).collect() } else { Vec::new() };
-        let Some(ring) = ring.filter(|_| node_count > 0) else { return Self { letters, ..Self::default() } };
-
-        // A cut ends halfway between a node and the previous one, about one node radius beyond their link, and at least
-        // 10 pixels inside the picture.
-        let link_scale = (TAU / 2.0 / float(node_count)).cos();
-        let end_scale = (link_scale + placement.radius / ring.half_size.1).max(1.0);
-        let cut_end_before = |position: usize| {
-            let (x, y) = ring.point_at(float(position) - 0.5, end_scale);
-            (x.min(area.width - 10.0).max(10.0), y.min(area.height - 10.0).max(10.0))
-        };
-        let arcs =
-            arc_starts.iter().zip(arc_starts.iter().cycle().skip(1)).filter(|&(&start, _)| sides[start] != inner_side);
-        let mut lines: Vec<_> =
-            arcs.map(|(&start, &next)| cut_around_arc(ring, cut_end_before(start), cut_end_before(next))).collect();
-        if is_client_alone {
-            let (client_position, circle_radius) = (ring.client_position(), 0.75 * placement.radius);
-            let circle = (0..=SEGMENTS).map(|step| polar_point(circle_radius, float(step) / float(SEGMENTS)));
-            lines.push(circle.map(|(x, y)| (client_position.0 + x, client_position.1 + y)).collect());
-        }
-        Self { lines, letters }
-    }
-
     pub(super) const fn from_lines(lines: Vec<Vec<Point>>) -> Self {
         Self { lines, letters: Vec::new() }
     }
 
-    /// Straightens the cut between two nodes, if there is no client to bend around.
-    pub(super) fn straighten(&mut self) {
-        for line in &mut self.lines {
-            *line = bezier_curve(&[line[0], line[SEGMENTS]]);
-        }
+    /// Adds the circle around a client that is cut off from all nodes.
+    pub(super) fn add_circle(&mut self, (x, y): Point, radius: f64) {
+        let offsets = (0..=SEGMENTS).map(|step| polar_point(radius, float(step) / float(SEGMENTS)));
+        self.lines.push(offsets.map(|(dx, dy)| (x + dx, y + dy)).collect());
     }
 
     pub const fn is_empty(&self) -> bool {
         self.lines.is_empty()
     }
 
-    pub fn touch(&self, area: Rect) -> bool {
-        self.lines.iter().flatten().any(|&vertex| area.distance(vertex) < 6.0)
+    /// Discs that cover the band of all cuts.
+    pub fn band(&self, width: f64) -> impl Iterator<Item = Disc> {
+        let pieces = self.lines.iter().flat_map(|line| line.array_windows());
+        pieces.flat_map(move |&ends| Disc::along(ends, [width / 2.0; 2]))
     }
 
-    /// All cuts as one SVG path.
-    pub fn path(&self) -> String {
-        let format_line = |line: &Vec<Point>| line.iter().map(|&vertex| point(vertex)).collect::<Vec<_>>().join("L");
-        self.lines.iter().flat_map(|line| ["M".to_owned(), format_line(line)]).collect()
+    /// The parts of the cuts that are drawn. A band of this width is interrupted where it would cover a text.
+    pub fn visible_parts(&self, width: f64, text_areas: &[Rect]) -> Vec<&[Point]> {
+        let is_covered =
+            |&centre: &Point| text_areas.iter().any(|&area| Disc { centre, radius: width / 2.0 }.touches(area));
+        self.lines.iter().flat_map(|line| line.split(is_covered)).filter(|part| part.len() > 1).collect()
     }
 
     /// The fractions of the segment between two points at which it crosses a cut.
@@ -149,4 +101,10 @@ impl PartitionLines {
             (straddles && from_side * to_side < 0.0).then(|| from_side / (from_side - to_side))
         })
     }
+}
+
+/// Lines as one SVG path.
+pub fn path(lines: &[&[Point]]) -> String {
+    let format_line = |line: &[Point]| line.iter().map(|&vertex| point(vertex)).collect::<Vec<_>>().join("L");
+    lines.iter().flat_map(|line| ["M".to_owned(), format_line(line)]).collect()
 }

@@ -13,6 +13,7 @@ use crate::app::stage::run::model::protocol_view::Pane;
 use crate::app::stage::steps::view::move_names::series_name;
 use crate::cause::Topic;
 use crate::moves::series_at;
+use crate::raft::ReplicaSet;
 use crate::report::inputs::as_if_scheduled;
 use crate::report::narration::headline::headline;
 use crate::report::narration::last_event::{describe_last_event, describe_last_task};
@@ -95,8 +96,8 @@ fn repeated_outcome(run: RunContext<'_>) -> Option<Sentence> {
         // The line below the headline counts the followers.
         RepeatedOutcome::Follows | RepeatedOutcome::LearnsOfCommit => return None,
     };
-    let (count, nodes) = (nodes.len(), phrases(session).nodes(nodes.into_iter().collect()));
-    Some(tr!(message_id, nodes = nodes, count = count).capital())
+    let (count, nodes) = (nodes.len(), nodes.into_iter().collect::<ReplicaSet>());
+    Some(tr!(message_id, nodes = phrases(session).nodes(nodes), node_count = nodes.len(), count = count).capital())
 }
 
 /// The protocol view's line. Beside *Executor*, where the user runs one task at a time, it is about that task alone.

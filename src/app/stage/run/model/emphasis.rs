@@ -140,7 +140,7 @@ impl<'a> RunContext<'a> {
             latest_messages: latest_messages.collect(),
             labels_clients: self.lesson_player.course().is_some(),
             plays_down_searches: self.is_sandbox() && !self.view_state.is_protocol_view,
-            narrated: None,
+            ..Attention::default()
         }
     }
 

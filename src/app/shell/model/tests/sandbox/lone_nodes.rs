@@ -8,7 +8,7 @@ use crate::report::wording;
 use crate::sim::{Command, MarkKind};
 
 impl Sandbox {
-    fn unstarted(family: Family, replicas: u8) -> Self {
+    pub(super) fn unstarted(family: Family, replicas: u8) -> Self {
         Self::linked(&Run { replicas, ..Self::new(family).session().run() })
     }
 }

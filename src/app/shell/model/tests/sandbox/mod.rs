@@ -1,6 +1,7 @@
 //! The sandbox's buttons do what their labels and the picture suggest.
 
 mod clients;
+mod collisions;
 mod comparing;
 mod every_action;
 mod fair_faults;
@@ -27,6 +28,7 @@ mod steps;
 mod table;
 mod timeline;
 mod undo;
+mod vote_counts;
 mod walls;
 mod watching;
 mod writes;

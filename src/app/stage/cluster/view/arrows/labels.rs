@@ -11,6 +11,8 @@ use crate::app::stage::cluster::view::messages::{Flight, MessageStyle};
 use crate::app::stage::cluster::view::narrated::{Emphasis, NarratedMessages};
 use crate::app::stage::cluster::view::placement::{Point, Rect, TEXT_REM, distance, float, interpolate};
 use crate::app::stage::cluster::view::scene::Scene;
+use crate::app::stage::cluster::view::space::Space;
+use crate::raft::ReplicaId;
 use crate::report::rpc::MessageId;
 use crate::sim::{FlightName, client_number};
 
@@ -34,6 +36,8 @@ pub struct Attention {
     pub labels_clients: bool,
     /// Whether the search for a leader [recedes](Arrow::recedes) even while there is no election.
     pub plays_down_searches: bool,
+    /// The voter whose callout states its vote, and the candidate. A label would only repeat that.
+    pub stated_vote: Option<(ReplicaId, ReplicaId)>,
     /// Set while a lesson narrates the run.
     pub narrated: Option<NarratedMessages>,
 }
@@ -87,7 +91,7 @@ enum Hidden {
 struct Labeller<'a> {
     arrows: &'a mut [Arrow],
     layout: &'a SceneLayout,
-    taken_areas: Vec<Rect>,
+    space: Space,
     at_us: u64,
 }
 
@@ -103,7 +107,7 @@ impl Labeller<'_> {
         if self.layout.positions.iter().any(|node| area.distance(node.centre) < node.measures.timer_radius) {
             return Hidden::Node;
         }
-        if !self.layout.is_between_nodes(area) || self.taken_areas.iter().any(|taken| taken.overlaps(&area)) {
+        if !self.space.is_free(area) {
             return Hidden::Content;
         }
         let margin = 0.35 * label.font_size;
@@ -129,8 +133,7 @@ impl Labeller<'_> {
                 false => Hidden::Nothing,
             }
         };
-        let hidden_cut = self.layout.partition_lines.touch(area).then_some(Hidden::OtherLine);
-        self.arrows.iter().map(hidden_part).chain(hidden_cut).max().unwrap_or(Hidden::Nothing)
+        self.arrows.iter().map(hidden_part).max().unwrap_or(Hidden::Nothing)
     }
 
     /// Gives the words to one of the arrows with these indices, if they hide no more than `tolerated` there. `forms`
@@ -156,7 +159,7 @@ impl Labeller<'_> {
         if let Some((_, index, label)) = choices.into_iter().min_by_key(|&(rank, ..)| rank) {
             let arrow = &mut self.arrows[index];
             arrow.label = Some(label);
-            self.taken_areas.extend(arrow.label_area(arrow.progress(self.at_us)));
+            self.space.add_areas(arrow.label_area(arrow.progress(self.at_us)));
         }
     }
 
@@ -178,8 +181,15 @@ impl Labeller<'_> {
     }
 }
 
-pub(super) fn add_labels(arrows: &mut [Arrow], scene: &Scene, layout: &SceneLayout, attention: &Attention, at_us: u64) {
-    let mut labeller = Labeller { arrows, layout, taken_areas: layout.reserved_areas(scene), at_us };
+pub(super) fn add_labels(
+    arrows: &mut [Arrow],
+    scene: &Scene,
+    layout: &SceneLayout,
+    space: Space,
+    attention: &Attention,
+    at_us: u64,
+) {
+    let mut labeller = Labeller { arrows, layout, space, at_us };
     if let Some(narrated) = &attention.narrated {
         labeller.attach_narrated(narrated, scene);
     }
@@ -210,7 +220,8 @@ pub(super) fn add_labels(arrows: &mut [Arrow], scene: &Scene, layout: &SceneLayo
             || attention.labels_clients && client_number(flight.from).or_else(|| client_number(flight.to)).is_some();
         // A Fetch response already reads "4 records". With "Fetch" beside that, it would look like the request.
         let shows_records = flight.style == MessageStyle::Response && !labeller.arrows[*index].mark.text.is_empty();
-        let is_wanted = is_needed || *index == current_index && !shows_records;
+        let is_stated = attention.stated_vote == Some((flight.from, flight.to)) && flight.lost.is_none();
+        let is_wanted = is_needed || *index == current_index && !shows_records && !is_stated;
         if is_chosen(flight) {
             labeller.attach(&text.long_and_short(), &[*index], Hidden::Itself);
         } else if is_wanted && !shown_texts.contains(&text) {

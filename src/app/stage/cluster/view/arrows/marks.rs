@@ -9,7 +9,7 @@ use crate::app::stage::cluster::view::lines::line_width;
 use crate::app::stage::cluster::view::messages::MessageStyle;
 use crate::app::stage::cluster::view::narrated::Emphasis;
 use crate::app::stage::cluster::view::placement::{Point, Rect, TEXT_REM, distance_to_segment};
-use crate::app::stage::cluster::view::scene::Scene;
+use crate::app::stage::cluster::view::space::Space;
 use crate::label;
 
 /// The size of the marks of routine traffic, relative to the others.
@@ -99,13 +99,12 @@ impl Footprint {
 
 pub(super) fn add_marks(
     arrows: &mut [Arrow],
-    scene: &Scene,
+    space: &Space,
     layout: &SceneLayout,
     entries: &CarriedEntriesByMessage,
     at_us: u64,
 ) {
-    let text_areas = layout.reserved_areas(scene);
-    let hidden_text = |area| text_areas.iter().map(|text| overlap(area, text)).sum::<f64>();
+    let hidden_text = |area| space.areas().iter().map(|text| overlap(area, text)).sum::<f64>();
     for arrow in arrows.iter_mut() {
         let kind = mark_kind(arrow);
         let text = match (kind, entries.get(&arrow.flight.id())) {

@@ -20,6 +20,7 @@ use super::layout::SceneLayout;
 use super::messages::Flight;
 use super::narrated::Emphasis;
 use super::scene::Scene;
+use super::space::Space;
 use crate::raft::ReplicaId;
 use arrow::key;
 use labels::Attention;
@@ -49,6 +50,10 @@ impl Arrows {
     pub(crate) fn touch(&self, area: Rect) -> bool {
         let mut shown_arrows = self.arrows.iter().filter(|arrow| arrow.emphasis != Emphasis::Faded);
         shown_arrows.any(|arrow| arrow.route.crosses(area, arrow.max_progress)) || self.cover(area)
+    }
+
+    pub(crate) fn label_areas(&self) -> impl Iterator<Item = Rect> {
+        self.arrows.iter().filter_map(|arrow| arrow.label_area(arrow.progress(self.at_us)))
     }
 
     /// Whether a mark, such as an entry, or a label lies on an area.
@@ -103,10 +108,11 @@ impl Arrows {
             })
             .collect();
         arrows.sort_by_key(Arrow::key);
+        let space = Space::before_labels(scene, layout);
         if scene.nodes.len() <= DETAILED_NODES_MAX {
-            marks::add_marks(&mut arrows, scene, layout, &details.entries, at_us);
+            marks::add_marks(&mut arrows, &space, layout, &details.entries, at_us);
         }
-        labels::add_labels(&mut arrows, scene, layout, &details.attention, at_us);
+        labels::add_labels(&mut arrows, scene, layout, space, &details.attention, at_us);
         Self { unplaced_count: message_count - arrows.len(), arrows: arrows.into_iter().map(Rc::new).collect(), at_us }
     }
 }

@@ -1,0 +1,121 @@
+//! The rule that keeps the parts of the cluster view apart. They are placed in this order, and each one moves or is
+//! omitted unless it is clear of all earlier ones:
+//!
+//! 1. The nodes, with their ballots and other notes. They never move.
+//! 2. The walls of a partition and of blocked links.
+//! 3. The client, and then its receipt or its name.
+//! 4. The labels of messages.
+//! 5. The callout, with its tail.
+//!
+//! Arrows are never omitted, and texts avoid them. The label of a message that the user has selected, or that a lesson
+//! names, is drawn even if it has no free place.
+
+use super::layout::SceneLayout;
+use super::node_layout::NodeLayout;
+use super::placement::{Point, Rect, distance, float, interpolate};
+use super::scene::Scene;
+
+/// Half the width of the wall on a blocked link, and the least distance from any wall, in pixels.
+const LINK_WALL_HALF_WIDTH: f64 = 2.5;
+const WALL_GAP: f64 = 1.0;
+
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct Disc {
+    pub centre: Point,
+    pub radius: f64,
+}
+
+impl Disc {
+    /// Discs that cover a straight line, whose half width changes evenly from its start to its end.
+    pub fn along([from, to]: [Point; 2], [start_radius, end_radius]: [f64; 2]) -> impl Iterator<Item = Self> {
+        const SPACING: f64 = 4.0;
+        let length = distance(from, to);
+        let offsets = (0..).map(|index| SPACING * float(index)).take_while(move |&offset| offset < length);
+        offsets.map(move |offset| offset / length).chain([1.0]).map(move |fraction| Self {
+            centre: interpolate(from, to, fraction),
+            radius: start_radius + (end_radius - start_radius) * fraction,
+        })
+    }
+
+    pub fn touches(self, rect: Rect) -> bool {
+        rect.distance(self.centre) < self.radius
+    }
+
+    pub fn touches_disc(self, other: Self) -> bool {
+        distance(self.centre, other.centre) < self.radius + other.radius
+    }
+}
+
+/// The parts of a picture that have been placed so far.
+#[derive(Clone, Debug)]
+pub struct Space {
+    picture_size: Point,
+    nodes: Vec<Disc>,
+    walls: Vec<Disc>,
+    areas: Vec<Rect>,
+}
+
+impl Space {
+    /// Only the nodes and the places of their terms, which stay the same during a run.
+    pub(super) fn of_ring(layout: &SceneLayout) -> Self {
+        let nodes =
+            layout.positions.iter().map(|node| Disc { centre: node.centre, radius: node.measures.outer_radius });
+        let terms = layout.nodes.iter().map(|node| node.sizes.term_area().moved_by(node.centre));
+        Self { picture_size: layout.picture_size, nodes: nodes.collect(), walls: Vec::new(), areas: terms.collect() }
+    }
+
+    /// What precedes the client.
+    pub fn before_client(scene: &Scene, layout: &SceneLayout) -> Self {
+        let areas = layout.nodes.iter().flat_map(NodeLayout::text_areas).collect();
+        let mut space = Self { areas, ..Self::of_ring(layout) };
+        for (from, to) in scene.links.iter().filter_map(|link| layout.wall_ends(scene, link)) {
+            space.add_link_wall([from, to]);
+        }
+        space.add_walls(layout.partition_lines.band(layout.wall_width()));
+        space
+    }
+
+    /// What precedes the labels.
+    pub fn before_labels(scene: &Scene, layout: &SceneLayout) -> Self {
+        let mut space = Self::before_client(scene, layout);
+        space.areas.extend(layout.client_areas(scene));
+        space.areas.extend(layout.notice_lines(&scene.changed_rules_notice).into_iter().map(|(_, rect)| rect));
+        space
+    }
+
+    pub(super) fn add_link_wall(&mut self, ends: [Point; 2]) {
+        self.add_walls(Disc::along(ends, [LINK_WALL_HALF_WIDTH; 2]));
+    }
+
+    pub(super) fn add_walls(&mut self, discs: impl Iterator<Item = Disc>) {
+        self.walls.extend(discs.map(|disc| Disc { radius: disc.radius + WALL_GAP, ..disc }));
+    }
+
+    pub fn add_areas(&mut self, areas: impl IntoIterator<Item = Rect>) {
+        self.areas.extend(areas);
+    }
+
+    /// The texts and the figures.
+    pub fn areas(&self) -> &[Rect] {
+        &self.areas
+    }
+
+    /// Whether a rectangle is inside the picture, and clear of all its parts.
+    pub fn is_free(&self, rect: Rect) -> bool {
+        rect.moved_inside(self.picture_size) == rect
+            && !self.nodes.iter().any(|node| node.touches(rect))
+            && !self.areas.iter().any(|area| area.overlaps(&rect))
+            && !self.walls.iter().any(|wall| wall.touches(rect))
+    }
+
+    pub fn is_disc_free(&self, disc: Disc) -> bool {
+        !self.nodes.iter().chain(&self.walls).any(|other| other.touches_disc(disc))
+            && !self.areas.iter().any(|&area| disc.touches(area))
+    }
+
+    /// The distance from a point to the nearest node or text.
+    pub(super) fn clearance(&self, point: Point) -> f64 {
+        let to_nodes = self.nodes.iter().map(|node| distance(node.centre, point) - node.radius);
+        to_nodes.chain(self.areas.iter().map(|area| area.distance(point))).fold(f64::INFINITY, f64::min)
+    }
+}

@@ -5,7 +5,7 @@ use super::arrows::Arrows;
 use super::client_placement::ClientPlacement;
 use super::clients::{NamedClient, Receipt};
 use super::cuts::Cutter;
-use super::layout::SceneLayout;
+use super::layout::{NodePosition, SceneLayout};
 use super::partitions::PartitionLines;
 use super::placement::{Point, Rect, TEXT_REM, distance, distance_to_segment, float};
 use super::request_receipt::RequestReceipt;
@@ -13,7 +13,6 @@ use super::ring::Ring;
 use super::scene::Scene;
 use super::shapes::polar_point;
 use super::space::Space;
-use std::cmp::Ordering;
 use std::ops::Range;
 
 /// Several clients stand in rows of this length. The first row is the lowest.
@@ -31,13 +30,14 @@ const CIRCLE_STEP: f64 = 0.05;
 const DIRECTION_COUNT: usize = 24;
 /// To be off all links between nodes, a client moves this much further, as a fraction of the ring's radius.
 const LINK_PENALTY: f64 = 0.15;
-/// A wall tries this many courses to leave room for a receipt.
-const CHOICES_FOR_RECEIPT: usize = 4;
 
-/// What a client needs room for.
-#[derive(Clone, Copy)]
+/// What a client has room for, the most first.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Room {
-    FigureAndReceipt,
+    /// Its receipt too, away from the messages between neighbouring nodes.
+    Receipt,
+    /// Its figure, and an arrow to each node.
+    Arrows,
     Figure,
     /// In a tiny picture, it may touch the wall, but it is still on its own side.
     Nothing,
@@ -47,6 +47,8 @@ enum Room {
 pub(super) struct ClientSide<'a> {
     /// For each node of the scene, whether it is on the client's side.
     pub is_reachable: &'a [bool],
+    /// The links from those nodes to their neighbours.
+    pub outer_links: &'a [[Point; 2]],
     /// Set if the client is cut off from all nodes. It then needs a circle of this radius.
     pub circle_radius: Option<f64>,
 }
@@ -87,26 +89,34 @@ impl SceneLayout {
                 .enumerate()
                 .any(|(index, node)| self.positions[..index].iter().any(|other| is_on(node.centre, other.centre)))
         };
-        let arrow_length = 2.0 * self.head_size() + self.client_radius();
-        let leaves_no_arrow = |place| {
-            self.positions.iter().any(|node| distance(node.centre, place) < node.measures.outer_radius + arrow_length)
-        };
-        let mut places = vec![((false, 0.0), home)];
+        let mut places = vec![(0.0, home)];
         let directions = |circle| (0..DIRECTION_COUNT).map(move |direction| (circle, direction));
         for (circle, direction) in (1..=CIRCLE_COUNT).flat_map(directions) {
             let scale = CIRCLE_STEP * float(circle);
             let (x, y) = polar_point(scale, float(direction) / float(DIRECTION_COUNT));
             let place = (home_x + x * ring.half_size.0, home_y + y * ring.half_size.1);
-            places.push(((leaves_no_arrow(place), scale + if is_on_link(place) { LINK_PENALTY } else { 0.0 }), place));
+            places.push((scale + if is_on_link(place) { LINK_PENALTY } else { 0.0 }, place));
         }
-        places.sort_by(|(first_cost, _), (second_cost, _)| {
-            first_cost.partial_cmp(second_cost).unwrap_or(Ordering::Equal)
-        });
+        places.sort_by(|(first_cost, _), (second_cost, _)| first_cost.total_cmp(second_cost));
         places.into_iter().map(|(_, place)| place).collect()
     }
 
-    /// The straightest way to cut off some arcs that leaves room for the client, and its place there. One of the next
-    /// few is preferred if only that has room for a receipt too.
+    fn has_room(&self, place: Point, room: Room, space: &Space, side: &ClientSide<'_>) -> bool {
+        let half_side = side.circle_radius.unwrap_or_else(|| FIGURE_HALF_SIZE * self.client_radius());
+        let arrow_length = 2.0 * self.head_size() + self.client_radius();
+        let leaves_arrow =
+            |node: &NodePosition| distance(node.centre, place) >= node.measures.outer_radius + arrow_length;
+        let [receipt, ..] = self.receipt_places(place, USUAL_RECEIPT_HALF_WIDTH);
+        let is_in_lanes = |&[from, to]: &[Point; 2]| {
+            let lanes_width = self.client_radius() + 2.0 * self.mark_radius();
+            [place, receipt.centre].into_iter().any(|point| distance_to_segment(point, from, to) < lanes_width)
+        };
+        (room > Room::Figure || space.is_free(Rect::square(place, half_side)))
+            && (room > Room::Arrows || self.positions.iter().all(leaves_arrow))
+            && (room > Room::Receipt || space.is_free(receipt) && !side.outer_links.iter().any(is_in_lanes))
+    }
+
+    /// The straightest way to cut off some arcs that leaves the most room for the client, and its place there.
     pub(super) fn place_client(
         &self,
         space: &Space,
@@ -114,39 +124,35 @@ impl SceneLayout {
         arcs: &[Range<usize>],
         side: &ClientSide<'_>,
     ) -> Option<(PartitionLines, Point)> {
-        let half_side = side.circle_radius.unwrap_or_else(|| FIGURE_HALF_SIZE * self.client_radius());
-        let places = self.client_places(cutter.ring);
-        let place_in = |lines: &PartitionLines, room: Room| {
-            let mut space = space.clone();
-            space.add_walls(lines.band(self.wall_width()));
-            let is_on_own_side = |place| {
-                let mut nodes = self.positions.iter().zip(side.is_reachable);
-                nodes.all(|(node, &is_reachable)| lines.crossings(node.centre, place).next().is_none() == is_reachable)
-            };
-            let has_room = |place| {
-                let [receipt, ..] = self.receipt_places(place, USUAL_RECEIPT_HALF_WIDTH);
-                let figure = Rect::square(place, half_side);
-                match room {
-                    Room::FigureAndReceipt => space.is_free(figure) && space.is_free(receipt),
-                    Room::Figure => space.is_free(figure),
-                    Room::Nothing => true,
-                }
-            };
-            let place = places.iter().copied().find(|&place| has_room(place) && is_on_own_side(place))?;
-            Some((lines.clone(), place))
-        };
-        let mut partitions = cutter.choices(arcs);
-        let mut choices: Vec<_> = partitions.by_ref().take(CHOICES_FOR_RECEIPT).collect();
-        let place_in_any = |choices: &[PartitionLines], room| choices.iter().find_map(|lines| place_in(lines, room));
-        let wants_receipt = side.circle_radius.is_none() && !choices.first()?.is_empty();
-        let with_receipt = wants_receipt.then(|| place_in_any(&choices, Room::FigureAndReceipt)).flatten();
-        with_receipt.or_else(|| place_in_any(&choices, Room::Figure)).or_else(|| {
-            choices.extend(partitions);
-            place_in_any(&choices, Room::Figure).or_else(|| {
-                choices.extend(cutter.tight_choices(arcs));
-                place_in_any(&choices, Room::Nothing)
+        let all_places = self.client_places(cutter.ring);
+        let place_with = |room: Room| {
+            let places: Vec<_> =
+                all_places.iter().copied().filter(|&place| self.has_room(place, room, space, side)).collect();
+            if places.is_empty() {
+                return None;
+            }
+            let tight_choices = (room == Room::Nothing).then(|| cutter.tight_choices(arcs));
+            let mut choices = cutter.choices(arcs).chain(tight_choices.into_iter().flatten());
+            choices.find_map(|lines| {
+                let mut space = space.clone();
+                space.add_walls(lines.band(self.wall_width()));
+                let is_on_own_side = |place| {
+                    let mut nodes = self.positions.iter().zip(side.is_reachable);
+                    nodes.all(|(node, &is_reachable)| {
+                        lines.crossings(node.centre, place).next().is_none() == is_reachable
+                    })
+                };
+                let fits = |&place: &Point| self.has_room(place, room, &space, side) && is_on_own_side(place);
+                let place = places.iter().copied().find(fits)?;
+                Some((lines, place))
             })
-        })
+        };
+        // For a blocked link alone, or inside its own circle, the client needs only to stay clear.
+        let most_room = if arcs.is_empty() || side.circle_radius.is_some() { Room::Figure } else { Room::Receipt };
+        [Room::Receipt, Room::Arrows, Room::Figure, Room::Nothing]
+            .into_iter()
+            .filter(|&room| room >= most_room)
+            .find_map(place_with)
     }
 
     /// The places of a request's receipt: below the clients, where it replaces a single client's name, or else to the

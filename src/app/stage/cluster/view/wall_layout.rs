@@ -4,6 +4,7 @@ use super::client_layout::ClientSide;
 use super::cuts::Cutter;
 use super::layout::SceneLayout;
 use super::partitions::{arcs, side_letters};
+use super::placement::float;
 use super::ring::Ring;
 use super::scene::Scene;
 use super::space::Space;
@@ -40,7 +41,12 @@ impl SceneLayout {
             }
             let is_reachable: Vec<_> = self.inputs.ring_slots.iter().map(|&slot| sides[slot] == inner_side).collect();
             let circle_radius = is_client_alone.then(|| 1.2 * self.client_radius() + self.wall_width() / 2.0);
-            let side = ClientSide { is_reachable: &is_reachable, circle_radius };
+            let neighbours = (0..sides.len()).map(|position| [position, (position + 1) % sides.len()]);
+            let outer_links: Vec<_> = neighbours
+                .filter(|ends| ends.iter().any(|&position| sides[position] == inner_side))
+                .map(|ends| ends.map(|position| ring.point_at(float(position), 1.0)))
+                .collect();
+            let side = ClientSide { is_reachable: &is_reachable, outer_links: &outer_links, circle_radius };
             let placed = scene.client.is_some().then(|| self.place_client(&space, &cutter, &arcs, &side)).flatten();
             let (lines, client) =
                 placed.unwrap_or_else(|| (cutter.choices(&arcs).next().unwrap_or_default(), ring.client_position()));

@@ -216,9 +216,7 @@ fn no_part_of_a_picture_lies_on_another() {
 #[test]
 fn a_wall_is_straight_where_the_nodes_leave_room() {
     let area = StageArea { width: 660.0, height: 496.0, rem: 16.0, has_client: true };
-    for (node_count, side) in
-        [(3, "1"), (3, "3"), (4, "3, 4"), (4, "1, 2"), (5, "4, 5"), (5, "1, 2"), (9, "2, 3, 4, 5")]
-    {
+    for (node_count, side) in [(3, "1"), (3, "3"), (4, "3, 4"), (4, "1, 2"), (5, "4, 5"), (9, "2, 3, 4, 5")] {
         let mut sandbox = Sandbox::of_size(Family::Classic, node_count);
         sandbox.click(&format!("Partition, {side}, Split"));
         let layout = SceneLayout::new(sandbox.visit.page.scene.as_ref().unwrap(), &area, &[]);
@@ -237,4 +235,17 @@ fn a_vote_that_a_callout_states_has_no_label() {
     sandbox.click("Step");
     assert_eq!(sandbox.visit.page.callout.as_ref().unwrap().result, "Node 1 gets my vote.");
     assert_eq!([count(&sandbox, "callout"), count(&sandbox, "label")], [1, 0]);
+}
+
+#[test]
+fn a_client_that_is_cut_off_with_the_leader_keeps_its_receipt_except_on_a_phone() {
+    for ((screen, width, height, rem), node_count) in
+        SCREENS.into_iter().flat_map(|screen| [3, 5].map(|count| (screen, count)))
+    {
+        let mut sandbox = Sandbox::of_size(Family::Classic, node_count);
+        sandbox.click("Partition, 1, Split, Write");
+        let parts = sandbox.parts(&StageArea { width, height, rem, has_client: true });
+        let has_receipt = parts.iter().any(|part| part.kind == "receipt" && !part.shapes.is_empty());
+        assert!(has_receipt || screen.starts_with("phone"), "{node_count} nodes, {screen}");
+    }
 }

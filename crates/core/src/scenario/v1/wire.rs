@@ -687,7 +687,7 @@ pub enum Command {
         /// Local microseconds per million global ones.
         rate_ppm: u32,
     },
-    /// Partitions the network.
+    /// Partitions the network. Messages that are already in flight still arrive.
     Partition {
         /// The members of each group. Unlisted nodes form one more group.
         #[serde(deserialize_with = "at_most::<25, _, _>")]

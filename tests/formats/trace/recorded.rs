@@ -90,7 +90,7 @@ fn safe_variants_give_no_finding() {
 
 /// The rows of the manual's table of planted bugs: each change, and its usual first finding.
 fn documented_bugs() -> BTreeMap<&'static str, BTreeSet<&'static str>> {
-    let manual = include_str!("../../../docs/reference/traces.md");
+    let manual = include_str!("../../../docs/maintaining/log-checker.md");
     let rows = manual.lines().skip_while(|line| !line.starts_with("| Planted bug")).skip(2);
     let names = |cell: &'static str| cell.split('`').skip(1).step_by(2);
     let cells = rows.take_while(|line| line.starts_with('|')).map(|row| row.split('|').collect::<Vec<_>>());

@@ -30,7 +30,7 @@ pub struct NewCluster {
     pub node_count_error: Option<InputError>,
     /// The text in the *All settings* form, which overrides `chosen_run`. `None` until the user opens that form.
     pub settings_draft: Option<Box<Draft>>,
-    /// A simulation of `chosen_run` for the cluster view to draw; `None` if it is invalid.
+    /// A simulation of the chosen settings for the cluster view to draw; `None` if it is invalid.
     pub preview: Option<Box<Session>>,
 }
 
@@ -63,7 +63,13 @@ impl NewCluster {
                 self.preview = run.clone().and_then(|run| Session::from_run(*run).ok()).map(Box::new);
                 self.chosen_run = run;
             }
-            (NewClusterMsg::Settings(draft), _) => self.settings_draft = Some(draft),
+            (NewClusterMsg::Settings(draft), _) => {
+                // While a field is invalid, the preview keeps the last valid cluster.
+                if let Some(Ok(run)) = self.chosen_run.as_ref().map(|run| draft.apply(run)) {
+                    self.preview = Session::from_run(run).ok().map(Box::new);
+                }
+                self.settings_draft = Some(draft);
+            }
             (NewClusterMsg::NodeCount(text), _) => {
                 if let Ok(node_count) = parse_node_count(&text) {
                     let run = self.chosen_run.take()?.resized(node_count);

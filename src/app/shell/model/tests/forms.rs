@@ -238,6 +238,19 @@ fn back_returns_from_every_kind_of_result_to_the_search() {
     }
 }
 
+#[test]
+fn the_preview_follows_the_last_valid_size_in_all_settings() {
+    let mut tab = BrowserTab::open(&format!("#{}", run_link(1)));
+    tab.send(Effect::Show(Overlay::NewCluster));
+    let mut draft = Draft::of_run(tab.page().panels.new_cluster.chosen_run.as_ref().unwrap());
+    let size_index = fields(draft.family).position(|field| field.path == "replicas").unwrap();
+    for (text, node_count) in [("7", 7), ("70", 7), ("", 7), ("2", 2)] {
+        draft.texts[size_index] = text.to_owned();
+        tab.send(PageMsg::NewCluster(NewClusterMsg::Settings(Box::new(draft.clone()))));
+        assert_eq!(tab.page().scene.as_ref().unwrap().nodes.len(), node_count, "{text}");
+    }
+}
+
 /// Types a seed into *All settings*, and presses *Start*.
 fn start_with_seed(tab: &mut BrowserTab, seed: &str) {
     tab.send(Effect::Show(Overlay::NewCluster));

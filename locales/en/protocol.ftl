@@ -43,6 +43,8 @@ switch-view = View
 view-simple = Simple
 view-protocol = Protocol
 control-back = Back
+# Rewinds the run. It stands beside control-back, which turns a lesson's page, so the two must differ.
+control-step-run-back = Step back
 panels = Panels
 states-list = List of rules
 states-diagram = State diagram

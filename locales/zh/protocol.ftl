@@ -39,6 +39,7 @@ switch-view = 视图
 view-simple = 简洁
 view-protocol = 协议
 control-back = 上一步
+control-step-run-back = 回退模拟
 panels = 面板
 states-list = 规则列表
 states-diagram = 状态图

@@ -44,7 +44,7 @@ async function takeLessons() {
   await go("?lesson=how-many-may-fail&chapter=3");
   await button(page, "Just show me").click();
   while (await page.locator(".lesson").count() > 0) {
-    await button(page, "Just show me").or(button(page, "Explore this run")).or(page.locator(".lesson .primary")).last().click({ timeout: 60_000 });
+    await button(page, "Just show me").or(button(page, "Explore this run")).or(page.locator(".forward.primary, .lesson .primary")).last().click({ timeout: 60_000 });
   }
 }
 

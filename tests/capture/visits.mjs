@@ -67,9 +67,9 @@ async function inventRaft(page) {
     await stopped(page);
   };
   await stopped(page);
-  while (await page.locator(".choices").count() === 0) await select(".lesson .primary");
+  while (await page.locator(".choices").count() === 0) await select(".forward.primary");
   await select(`.choices > :nth-child(${choice + 1})`);
-  while (await page.locator(".question h1").count() === 0) await select(".lesson .primary");
+  while (await page.locator(".question h1").count() === 0) await select(".forward.primary");
   for (const selector of ['.node[data-node="1"]', ".action-menu > :nth-child(2)", '[data-client="1"] .target', ".action-menu > *"]) await select(selector);
   return { choice, moment: await moment(page) };
 }

@@ -83,6 +83,22 @@ test("a broad finger delivers each arrow of three rivals at its head, beside nod
   }
 });
 
+test("one press too many on the forward button neither leaves the election nor takes the win back", async (t) => {
+  const { page, pointer } = await contest(t, DEVICES.laptop, [3]);
+  const forward = button(page, "Deliver the next message");
+  const place = await forward.boundingBox();
+  await forward.focus();
+  for (let presses = 0; presses < 5; presses += 1) {
+    await page.keyboard.press("Enter");
+    await pass(page, DELIVERY_MS);
+  }
+  await page.mouse.click(place.x + place.width / 2, place.y + place.height / 2);
+  assert.equal(await headline(page), "Node 3 is the leader of term 1.");
+  assert.deepEqual([await forward.boundingBox(), await page.locator(".forward:focus").count()], [place, 1]);
+  await pointer.select(page.getByRole("link", { name: "See what a leader does" }));
+  await page.waitForURL(/lesson=tour/);
+});
+
 test("the keyboard completes an election without losing the focus, and axe finds nothing", async (t) => {
   const page = await visit(t, "?election", { ...DEVICES.laptop, real: true });
   await node(page, 3).press("Enter");

@@ -121,13 +121,13 @@ for (const [name, launch] of Object.entries(engines)) {
       await press(page, node(2));
       await skipBeats(page, words);
       await seen(page, words.right);
-      await press(page, ".lesson .primary");
+      await press(page, ".forward.primary");
       await press(page, ".choices.long button");
-      await press(page, ".lesson .primary");
+      await press(page, ".forward.primary");
       await seen(page, words.task);
       for (const id of [2, 3]) await crash(page, id, words.crash);
       await seen(page, words.did);
-      await press(page, ".lesson .primary");
+      await press(page, ".forward.primary");
       await seen(page, words.challenge);
       assert.deepEqual(await page.faults(), []);
     }));

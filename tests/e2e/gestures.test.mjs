@@ -24,7 +24,7 @@ async function userOf(page, device) {
     }
   };
   const readsOnTo = async (text) => {
-    const forward = page.locator(".lesson .primary").or(button(page, "Just show me"));
+    const forward = page.locator(".forward.primary, .lesson .primary").or(button(page, "Just show me"));
     for (let presses = 0; ; presses += 1) {
       await sees(forward.or(page.getByText(text)));
       if (await isShown(text)) return;
@@ -88,7 +88,7 @@ const GESTURES = [
     const menu = page.locator(".action-menu");
     await readsOnTo("Select a server or a bidder.");
     await select(page.locator('[data-node="2"]'), button(menu, /^Crash/));
-    await sees(page.locator(".lesson .do", { hasNotText: "Pause" }));
+    await sees(page.locator("footer", { hasNotText: "Pause" }));
     await select(page.locator('[data-client="0"]'), button(menu, /^Bid/));
     await sees("You broke it.");
   }],

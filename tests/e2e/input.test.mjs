@@ -128,6 +128,23 @@ for (const viewport of [{ width: 1366, height: 650 }, { width: 390, height: 664 
   });
 }
 
+test("Back and Continue keep their place and size from a lesson's first sentence to its challenge", async (t) => {
+  for (const viewport of [{ width: 1366, height: 650 }, { width: 320, height: 568 }, { width: 390, height: 844 }]) {
+    const page = await visit(t, "?lesson=who-leads&chapter=4", { viewport, reducedMotion: "reduce" });
+    const places = () => page.locator("footer > :is(.back, .forward)").evaluateAll((all) => all.map((it) => it.getBoundingClientRect().toJSON()));
+    await page.locator(".lesson").waitFor();
+    const first = await places();
+    assert.ok(first[0].right < first[1].left && first[1].bottom <= viewport.height);
+    while (await page.locator(".limits").count() === 0) {
+      await pass(page, 400);
+      await page.keyboard.press("PageDown");
+      assert.deepEqual(await places(), first, `${viewport.width}: ${await page.locator(".lesson").textContent()}`);
+      assert.equal(await button(page, "Back").count(), 1);
+    }
+    await page.close();
+  }
+});
+
 test("three quick presses advance one chapter", async (t) => {
   const page = await visit(t, "?lesson=leader-dies");
   await page.locator(".lesson").waitFor();
@@ -141,11 +158,11 @@ test("three quick presses advance one chapter", async (t) => {
 test("the focus stays in the lesson", async (t) => {
   const page = await visit(t, "?lesson=how-many-may-fail&beat=last");
   await button(page, "yes").focus();
-  const [forward, giveUp] = [page.locator(".lesson .primary"), button(page, "Just show me")];
+  const [forward, giveUp] = [page.locator(".forward.primary"), button(page, "Just show me")];
   do {
     await page.keyboard.press("Enter");
     await until(page, "the next control", () => forward.or(giveUp).count());
-    await page.locator(".lesson:focus-within").waitFor();
+    await page.locator(".lesson:focus-within, .forward:focus").waitFor();
     await forward.or(giveUp).focus();
     await pass(page, 400);
   } while (await giveUp.count() === 0);

@@ -54,7 +54,7 @@ test("the keyboard alone follows the tour, steps through an election, shares it 
   await expectFocus(page, ".welcome h1", /./);
 
   const heard = await select(link("Raft in three minutes"), ".lesson h1", /^An online auction runs on one server\.$/);
-  while (await link("Step through an election").count() === 0) heard.push(...await press(page, "Enter", ".lesson :is(h1, .primary)", /./));
+  while (await link("Step through an election").count() === 0) heard.push(...await press(page, "Enter", ".lesson h1, .forward", /./));
   const { chapters } = read("en-tour");
   const sentences = read("tour").flatMap(({ id }) => chapters[id].says).map((it) => it.replaceAll("*", ""));
   assert.deepEqual(heard.map((it) => it.replaceAll("\u00a0", " ")).filter((it) => sentences.includes(it)), sentences);
@@ -78,9 +78,9 @@ test("the keyboard alone follows the tour, steps through an election, shares it 
 
   page = await visit(t, "?lesson=log-repair", options);
   await expectFocus(page, ".lesson h1", /^Each entry is.*$/);
-  await select(button(page, "Skip to the question"), ".lesson", /^.*\nWill the first request.*$/);
+  await select(button(page, "Skip to the question"), ".question h1:has-text('Will the first request')", /^.+$/);
   await select(button(page, "yes"), ".lesson", /^To test its guess.*$/);
-  await select(button(page, "Skip to the result"), ".lesson", /^The answer is “no”.*You said “yes”/s);
+  await select(button(page, "Skip to the result"), ".forward", /^The answer is “no”.*You said “yes”/s);
 });
 
 test("single-character shortcuts can be turned off, and the other keys still work", async (t) => {

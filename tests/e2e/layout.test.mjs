@@ -128,7 +128,7 @@ for (const lang of ["en", "zh"]) {
         const { why, exercise } = read(`lessons/${lang}.json`)[name].chapters[index] ?? {};
         const asks = isChallenge ? {} : chapters?.[index].asks;
         const hasCluster = await page.locator(".dock-only").count() === 0;
-        const controls = [".lesson .do > *", ...(hasCluster ? [".node .body"] : [])];
+        const controls = [".lesson .do > *, .playback > .button", ...(hasCluster ? [".node .body"] : [])];
         // With reduced motion, each beat waits to be checked.
         const { opening = [], answer = [] } = beats?.[0][index] ?? {};
         const declared = [PANELS.states, PANELS.sequence, EXECUTOR].filter((selector) => selectors(words, false).includes(selector));
@@ -150,7 +150,7 @@ for (const lang of ["en", "zh"]) {
         }
         if (asks) {
           // The first press plays towards the answer, and the second skips to it.
-          for (let presses = 0; presses < 2 && (presses === 0 || await page.locator(".lesson .do .primary").count() === 0); presses += 1) {
+          for (let presses = 0; presses < 2 && (presses === 0 || await page.locator(".forward.primary, .lesson .primary").count() === 0); presses += 1) {
             await page.keyboard.press("PageDown");
             await pass(page, 320);
           }
@@ -369,7 +369,7 @@ for (const name of ["figure-7", "figure-8"]) {
     const [fragment, faults] = [await figure(t, name, "en"), []];
     for (const index of references[name].keys()) {
       const page = await visit(t, `?projector&step=${index + 1}${fragment}`);
-      for (const inView of [[".node .body", ".lesson .do > *"], INSPECTOR]) {
+      for (const inView of [[".node .body", ".lesson .do > *, .playback > .button"], INSPECTOR]) {
         if (inView === INSPECTOR) await openInspector(page);
         for (const viewport of [{ width: 1920, height: 1080 }, { width: 1280, height: 720 }]) {
           const label = `${name} ${index + 1} presentation${inView === INSPECTOR ? " inspector" : ""}`;

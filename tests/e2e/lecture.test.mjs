@@ -44,7 +44,7 @@ test("a lecture of lesson chapters and an own moment runs from one link and a cl
   await skipBeats(page);
   await press("PageDown", /Which node will time out first\?The first node to time out/);
   await press("PageDown", /Which node will time out first\?The answer is node 1\..*candidate/);
-  await press("b", /Which node will time out first\?The answer is node 1\.Continue/);
+  await press("b", /Which node will time out first\?The answer is node 1\.Agenda/);
   assert.equal(await page.locator(".lesson.prose-hidden").count(), 1);
   await assertAccessible(page);
   await button(page, "Show text").click();

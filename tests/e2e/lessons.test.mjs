@@ -11,7 +11,7 @@ const { server, browser } = await startSite();
 
 const words = JSON.parse(readFileSync(new URL("../../lessons/en.json", import.meta.url), "utf8"));
 const chinese = JSON.parse(readFileSync(new URL("../../lessons/zh.json", import.meta.url), "utf8"));
-const solid = (page) => page.locator(".lesson .primary");
+const solid = (page) => page.locator(".forward.primary, .lesson .primary");
 /** Lets time pass until the lesson waits for its reader. */
 const waits = (page) => until(page, "the lesson waits", async () => await solid(page).count() + await button(page, "Just show me").count() > 0 && await button(page, "Play").count() > 0);
 
@@ -162,7 +162,7 @@ test("an answer moves neither the choices nor the primary button", async () => {
   const first = await solid(page).boundingBox();
   await button(page, "Skip to the question").click();
   await button(page, "yes").waitFor();
-  assert.equal(await page.locator(".lesson .do :focus").count(), 0);
+  assert.equal(await page.locator(":is(.lesson .do, footer) :focus").count(), 0);
   const before = await columns();
   await button(page, "yes").click();
   await button(page, "Skip to the result").click();

@@ -264,9 +264,9 @@ for (const [name, launch] of Object.entries(driver.engines)) {
     await press('.node[data-node="2"]');
     await press("button", "Skip to the result");
     await seen("Correct!");
-    await press(".lesson .primary");
+    await press(".forward.primary");
     await press(".choices.long button");
-    await press(".lesson .primary");
+    await press(".forward.primary");
     await seen("Make it impossible to elect a leader.");
     for (const id of [2, 3]) {
       await press(`.node[data-node="${id}"]`);

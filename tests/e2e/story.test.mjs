@@ -33,7 +33,7 @@ const steps = (id) => ATTACKS[id]?.split(" ").map((step) => {
   return { subject: client < 0 ? `.node[data-node="${subject}"]` : `.named-client[data-client="${client}"]`, entry: Number(entry) };
 }) ?? [];
 const plain = (sentence) => sentence.replaceAll("*", "");
-const turnEnds = (page) => until(page, "the end of the turn", async () => !/Pause|暂停/.test(await page.locator(".lesson .do").textContent()));
+const turnEnds = (page) => until(page, "the end of the turn", async () => !/Pause|暂停/.test(await page.locator("footer").textContent()));
 
 /** The words that nothing on the page may use before a chapter. */
 const FIRST_USES = {
@@ -47,7 +47,7 @@ const FIRST_USES = {
 };
 
 /** The parts of the card and the picture that are not wholly in view. */
-const outOfView = (page) => page.locator(".lesson :is(.says, .headline, .request, .do > *, .button), .receipt, .callout, .node .body, .stored-value, .story-rules mark, .node-table tr").evaluateAll((all) => all.filter((it) => {
+const outOfView = (page) => page.locator(".lesson :is(.says, .headline, .request, .do > *, .button), .playback > .button, .receipt, .callout, .node .body, .stored-value, .story-rules mark, .node-table tr").evaluateAll((all) => all.filter((it) => {
   const own = it.getBoundingClientRect();
   // A callout that is positioned on the page is not clipped by the text's column.
   const region = it.matches(".callout.block") && getComputedStyle(it).position === "absolute" && !it.offsetParent?.matches(".words") ? null : it.closest(".words, .dock, .stage");
@@ -90,7 +90,7 @@ test("the pointer leads from the first screen through each sentence of the tour 
   await pass(page, 400);
   await pointer.select(button(page, "Pause"));
   for (const [index, sentence] of read("tour").flatMap(({ id }) => texts[id].says).entries()) {
-    if (index > 0) await pointer.select(page.locator(".lesson button.primary"));
+    if (index > 0) await pointer.select(page.locator(".forward"));
     await until(page, sentence, () => page.locator(".lesson").getByText(sentence.replaceAll("*", "")).isVisible(), 10);
   }
   await pointer.select(page.getByRole("link", { name: "Step through an election" }));
@@ -104,7 +104,7 @@ for (const [language, query, options] of [["en", "", PHONE], ["zh", "", PHONE], 
     await page.locator(".lesson .says").waitFor();
     while (!await end.isVisible()) {
       await pass(page, 400);
-      await page.locator(".lesson button.primary").click();
+      await page.locator(".forward").click();
       assert.deepEqual(await outOfView(page), []);
     }
     assert.match(await end.getAttribute("href"), /lesson=invent-raft/);
@@ -146,7 +146,7 @@ for (const [language, screen, options, query = ""] of [["en", "laptop", LAPTOP],
     };
     const readBeats = async (index, sentences) => {
       for (const [beat, sentence] of sentences.entries()) {
-        if (beat > 0) await press(".lesson .primary");
+        if (beat > 0) await press(".forward.primary");
         await expectText(index, sentence);
       }
     };
@@ -170,7 +170,7 @@ for (const [language, screen, options, query = ""] of [["en", "laptop", LAPTOP],
         if (flaw || activity.rematch) await press(".lesson .primary");
       }
       if (words.shows) await expectText(index, words.shows.at(-1));
-      await press(".lesson .do > button");
+      await press(".forward:not([aria-disabled])");
     }
     assert.deepEqual(problems, []);
     await press(".story-figure summary");
@@ -215,8 +215,8 @@ test("by keyboard, the focus goes to each task, then to the way forward, and Ent
       await tabTo(`.choices > :nth-child(${choice + 1})`);
       for (let beat = 0; beat < (text[id].trials?.[choice].shows.length ?? 1); beat += 1) await key("Enter");
     }
-    if (activity.explore) await tabTo(".do > :first-child");
-    if (activity.attack || activity.repair) await page.locator(".lesson .primary:focus").waitFor();
+    if (activity.explore) await tabTo(".forward");
+    if (activity.attack || activity.repair) await page.locator(".forward.primary:focus").waitFor();
     await key("Enter");
   }
   await page.locator(".story-figure").waitFor();

@@ -39,7 +39,7 @@ async function present(page, key = "PageDown") {
     const isCut = await page.locator(".lesson .explanation").evaluateAll((all) => all.some((it) => it.scrollHeight > it.clientHeight + 2));
     const answers = await page.locator(".lesson :is(.choices .so, .recap)").evaluateAll((all) => all.map((it) => {
       const { height, bottom } = it.getBoundingClientRect();
-      return height > 0 && bottom <= it.closest(".lesson").querySelector(".do").getBoundingClientRect().top;
+      return height > 0 && bottom <= document.querySelector(".lesson .do:not(:empty), footer").getBoundingClientRect().top;
     }));
     cards.push({ text, isCut: isCut || answers.includes(false), answerCount: answers.length, step: Number(text.match(/· (\d+) of/)[1]), isQuestion: text.includes("Just show me") });
     do {

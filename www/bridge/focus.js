@@ -6,15 +6,15 @@ import { isFromPointer } from "./pointer.js";
 const FOCUSABLE = ":is(a[href], button, input, select, textarea, summary, [tabindex]):not(:disabled)";
 const CONTROL = "a, button, input, select, summary, [role=button]";
 /**
- * Each row is a region that has lost the focus, followed by its successors in order of preference. Only the story passes
- * the focus to a button of the lesson, because a repeated Enter could otherwise reveal an answer.
+ * Each row is a region that has lost the focus, followed by its successors in order of preference. None of them undoes
+ * anything or reveals an answer, because Enter may well be pressed once more.
  */
 const SUCCESSORS = [
-  [".story", ".story .question h1", ".story .lesson .primary"],
+  [".story", ".story .question h1", ".story .forward.primary"],
   [".stage", ".stage .message.answer[tabindex='0']", ".stage .message[tabindex='0']", ".stage .node"],
   [".past-steps", ".past-steps [tabindex='0']"],
   [".toolbar", ".toolbar button"],
-  [".playback", ".playback button"],
+  [".playback", ".lesson .question h1", ".playback .play", ".playback .forward"],
 ];
 
 /** @type {Element[]} The focused element and its ancestors, which it no longer knows once it is removed. */
@@ -22,6 +22,7 @@ let path = [];
 let wasRemoved = false;
 let usesKeyboard = false;
 let hadFeedback = false;
+let wasTurnOfCard = false;
 
 /**
  * The content of a folded `details` can have a box, although it is not drawn.
@@ -50,8 +51,16 @@ export function recoverFocus(root) {
   const hasFeedback = root.querySelector(".story .feedback") !== null;
   const hasAttemptEnded = usesKeyboard && hasFeedback && !hadFeedback && focused?.closest(".stage");
   hadFeedback = hasFeedback;
+  // When the way forward passes from the bottom bar to the chapter's card, the focus goes to the card's heading.
+  const isTurnOfCard = !root.querySelector(".forward.primary") && root.querySelector(".lesson :is(.question h1, .do > .primary)") !== null;
+  const hasTurnPassed = isTurnOfCard && !wasTurnOfCard;
+  wasTurnOfCard = isTurnOfCard;
   // A frame never takes the focus from its host.
   if (!focused || (window !== top && !document.hasFocus())) return;
+  if (hasTurnPassed && focused.matches(".forward:focus")) {
+    focusFirst([...all(".lesson .question h1"), ...all(".lesson h1"), ...all(".lesson")]);
+    return;
+  }
   // Browsers also give the focus to a scrolling element that has no `tabindex`.
   const isUsable = focused.matches(`${FOCUSABLE}, :focus:not(:disabled)`) && isShown(focused);
   if (isUsable && !hasAttemptEnded) {
@@ -63,7 +72,7 @@ export function recoverFocus(root) {
   }
   const selectors = SUCCESSORS.flatMap(([region, ...successors]) => ancestors.some((it) => it.matches(region)) ? successors : []);
   focusFirst([
-    ...hasFeedback ? all(".lesson .primary") : [],
+    ...hasFeedback ? all(".lesson .primary, .forward.primary") : [],
     ...selectors.flatMap(all),
     ...ancestors.flatMap((it) => [it, ...it.querySelectorAll("h1, h2")]),
     ...all(FOCUSABLE),

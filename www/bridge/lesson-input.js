@@ -12,7 +12,7 @@ export function describeControls(root) {
   const lesson = root.querySelector(".lesson");
   if (!lesson) return "";
   const chapter = lesson.querySelector("progress")?.value;
-  return [chapter, ...[...lesson.querySelectorAll(".do > :not(.play-pause, .back)")].map(({ className }) => className)].join();
+  return [chapter, ...[...root.querySelectorAll(".lesson .do > :not(.play-pause), .playback > :is(.forward, .skip)")].map(({ className }) => className)].join();
 }
 
 /** @param {Event} event */

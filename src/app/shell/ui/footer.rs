@@ -1,4 +1,5 @@
-//! The footer of a run or an imported log: playback buttons, speed, clock, timeline and branches.
+//! The controls of a run or an imported log in the bottom bar: playback buttons, speed, clock, timeline
+//! and branches.
 
 use crate::app::common::ui::browser;
 use crate::app::common::ui::button::{Button, ButtonKind};
@@ -8,7 +9,7 @@ use crate::app::stage::cluster::view::requests::has_waiting_write;
 use crate::app::stage::playback::model::player::PlaybackMsg;
 use crate::app::stage::playback::ui::destinations::destination_menu;
 use crate::app::stage::playback::ui::speed::SpeedMenu;
-use crate::app::stage::playback::ui::transport::{Transport, button_icon};
+use crate::app::stage::playback::ui::transport::{button_icon, Transport};
 use crate::app::stage::run::model::controls::PlaybackControls;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::toolbar::ToolbarMsg;
@@ -53,11 +54,13 @@ fn round_buttons(page: &Page, kind: ButtonKind, on_effect: &Callback<Effect>) ->
     }
 }
 
-/// `clock` is the element into which each animation frame writes the time.
-pub fn footer(
+/// `clock` is the element into which each animation frame writes the time. `follows_paging` is true if the bar begins
+/// with a chapter's buttons, which leave *Deliver all* and *Drop all* room only in the menu.
+pub fn run_controls(
     page: &Page,
     timeline: Html,
     clock: NodeRef,
+    follows_paging: bool,
     on_time: &Callback<PlaybackMsg>,
     on_effect: &Callback<Effect>,
 ) -> Html {
@@ -71,10 +74,11 @@ pub fn footer(
     let is_clock_idle = !is_protocol_view && page.session().is_some_and(|session| session.known_us() == 0);
     let folded_buttons = round_buttons(page, ButtonKind::MenuItem, on_effect);
     html! {
-        <footer class="playback">
+        <>
             <Transport
                 {is_playing}
                 {is_at_start}
+                {follows_paging}
                 is_play_primary={is_primary && !is_protocol_view}
                 is_step_primary={is_primary && is_protocol_view}
                 send={on_time.clone()}
@@ -83,13 +87,13 @@ pub fn footer(
                     { destination_menu(is_adaptive, awaits_commit, folded_buttons, on_time) }
                 }
             </Transport>
-            { round_buttons(page, ButtonKind::Secondary, on_effect) }
+            if !follows_paging {
+                { round_buttons(page, ButtonKind::Secondary, on_effect) }
+            }
             if has_options {
                 <SpeedMenu pace={page.playback.pace()} {is_adaptive} send={on_time.clone()} />
             }
-            <div
-                class="track"
-            >
+            <div class="track">
                 if has_options {
                     <span
                         class={classes!("clock", is_clock_idle.then_some("idle"))}
@@ -103,6 +107,6 @@ pub fn footer(
                     { branches_button(page, on_effect) }
                 }
             </div>
-        </footer>
+        </>
     }
 }

@@ -24,6 +24,7 @@ use crate::app::shell::model::page::Page;
 use crate::app::stage::callout;
 use crate::app::stage::callout::view::content::Callout;
 use crate::app::stage::chapter::model::card::title;
+use crate::app::stage::chapter::model::content::Card;
 use crate::app::stage::chapter::ui::show_card;
 use crate::app::stage::election;
 use crate::app::stage::narration::model::caption::note_text;
@@ -65,7 +66,12 @@ pub fn has_drawer(page: &Page) -> bool {
 }
 
 /// The current chapter, or else the narration.
-fn card_or_narration(page: &Page, narration: &Rc<Narration>, callbacks: &Callbacks) -> Option<Html> {
+fn card_or_narration(
+    page: &Page,
+    narration: &Rc<Narration>,
+    card: Option<Card>,
+    callbacks: &Callbacks,
+) -> Option<Html> {
     let context @ PanelContext { run, session, .. } = callbacks.panel_context(page)?;
     let glossary_entry = page.view_state.explained.map(|term| wording::phrases(session).definition(term));
     let definition = glossary_entry.map(|(_name, definition)| definition);
@@ -73,7 +79,7 @@ fn card_or_narration(page: &Page, narration: &Rc<Narration>, callbacks: &Callbac
     if source.controls().is_by_hand {
         return Some(election::ui::panel(&context));
     }
-    if let Some(card) = source.chapter_card(narration) {
+    if let Some(card) = card {
         if let Some(claim) = &page.lesson_tracker.offered_claim {
             return Some(student_question(&claim.student_id, &callbacks.page.reform(PageMsg::ContinueAsStudent)));
         }
@@ -181,6 +187,7 @@ fn with_form(page: &Page, callbacks: &Callbacks, content: Html) -> Html {
 pub fn sidebar(
     page: &Page,
     narration: &Rc<Narration>,
+    card: Option<Card>,
     inspection: Option<&Inspection>,
     is_callout_in_cluster: bool,
     step_list: Html,
@@ -211,7 +218,7 @@ pub fn sidebar(
             html! { <p class="says">{ label!("page-new-cluster-preview") }</p> }
         }
         (None, CurrentRun::Shown(_)) => {
-            inline_panel.or_else(|| card_or_narration(page, narration, callbacks)).unwrap_or_default()
+            inline_panel.or_else(|| card_or_narration(page, narration, card, callbacks)).unwrap_or_default()
         }
     };
     let is_authoring =

@@ -8,7 +8,7 @@ use crate::app::common::ui::controls::{click_handler, segmented_control};
 use crate::app::common::ui::recap::recap_list;
 use crate::app::common::ui::sentence::render_sentence;
 use crate::app::stage::chapter::model::content::{self, BeatText, ButtonStyle, Card, Choice, Verdict};
-use crate::app::stage::chapter::model::outline::{Line, LineState, current_text};
+use crate::app::stage::chapter::model::outline::{current_text, Line, LineState};
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::view_state::Overlay;
 use crate::app::stage::run::ui::PanelContext;
@@ -43,23 +43,21 @@ fn choice_button(choice: &Choice, can_answer: bool, on_effect: &Callback<Effect>
     }
 }
 
-fn skip_button(name: &str, onclick: Callback<MouseEvent>) -> Html {
-    html! {
-        <Button size={ButtonSize::Small} label={name.to_owned()} title={name.to_owned()} {onclick}>
-            { label!("lessons-skip") }
-        </Button>
+fn chapter_button(button: &content::Button, size: ButtonSize, on_effect: &Callback<Effect>) -> Html {
+    let (text, onclick) = (button.text.clone(), click_handler(button.effect.clone(), on_effect));
+    if button.style == ButtonStyle::Skip {
+        return html! {
+            <Button {size} class="skip" label={text.clone()} title={text} {onclick}>{ label!("lessons-skip") }</Button>
+        };
     }
+    let kind = ButtonKind::primary_if(button.style == ButtonStyle::Primary);
+    let class = classes!((button.style == ButtonStyle::Playback).then_some("play-pause"));
+    html! { <Button {kind} {size} {class} {onclick}>{ text }</Button> }
 }
 
-fn action_button(content::Button { style, text, effect }: &content::Button, on_effect: &Callback<Effect>) -> Html {
-    let (kind, size, class) = match style {
-        ButtonStyle::Primary => (ButtonKind::Primary, ButtonSize::Medium, ""),
-        ButtonStyle::Secondary => (ButtonKind::Secondary, ButtonSize::Small, ""),
-        ButtonStyle::Back => (ButtonKind::Secondary, ButtonSize::Small, "back"),
-        ButtonStyle::Playback => (ButtonKind::Secondary, ButtonSize::Small, "play-pause"),
-        ButtonStyle::Skip => return skip_button(text, click_handler(effect.clone(), on_effect)),
-    };
-    html! { <Button {kind} {size} {class} onclick={click_handler(effect.clone(), on_effect)}>{ text.clone() }</Button> }
+/// The buttons that play and skip a chapter's sentences, for the bottom bar.
+pub fn playback_buttons(buttons: &[content::Button], on_effect: &Callback<Effect>) -> Html {
+    buttons.iter().map(|button| chapter_button(button, ButtonSize::Medium, on_effect)).collect()
 }
 
 /// A progress bar with one button for each part of the lesson, which jumps to that part.
@@ -114,13 +112,11 @@ pub fn show_card(
 ) -> Html {
     let (title, can_answer) = (&card.title, card.question.is_some());
     let name = card.progress.map_or_else(|| title.clone(), |(index, count)| format!("{title} {} / {count}", index + 1));
-    // *Back* has its own slot, so that it keeps the focus while the other buttons change.
-    let (back_buttons, other_buttons): (Vec<_>, Vec<_>) =
-        card.buttons.iter().partition(|button| button.style == ButtonStyle::Back);
     let sentence_html = |text| render_sentence(text, context.session.names(), context.on_sentence);
     // Yew matches elements without keys from the end, which would move the focus when a button is added.
-    let keyed_button = |(index, button): (usize, &&content::Button)| {
-        html! { <key={index}>{ action_button(button, context.on_effect) }</> }
+    let keyed_button = |(index, button): (usize, &content::Button)| {
+        let size = if button.style == ButtonStyle::Primary { ButtonSize::Medium } else { ButtonSize::Small };
+        html! { <key={index}>{ chapter_button(button, size, context.on_effect) }</> }
     };
     let feedback_class = card.verdict.map(|verdict| match verdict {
         Verdict::Correct => "card feedback correct",
@@ -129,11 +125,6 @@ pub fn show_card(
     });
     let hides_prose = card.is_prose_hidden == Some(true);
     let class = classes!("lesson", card.is_walkthrough.then_some("walkthrough"), hides_prose.then_some("prose-hidden"));
-    // A late click on *Continue* must not reach a button that reveals the answer.
-    let has_primary =
-        card.next_lesson.is_some() || card.buttons.iter().any(|button| button.style == ButtonStyle::Primary);
-    let follows_continue = card.beat.is_some() || card.has_long_choices && !card.choices.is_empty();
-    let keeps_continue = can_answer && !has_primary && follows_continue && !card.is_task;
     let has_heading = card.answered_question.is_some() || card.question.is_some() || !card.headline.is_empty();
     html! {
         <section {class} tabindex="-1" aria-label={name}>
@@ -252,16 +243,13 @@ pub fn show_card(
                         { next_step.link_text() }
                     </Button>
                 }
-                if keeps_continue {
-                    <Button class="continue-place" disabled=true>{ label!("page-continue") }</Button>
-                }
                 if card.offers_election {
                     <Button size={ButtonSize::Small} href={address::of(Subject::Election)}>
                         { label!("welcome-election") }
                     </Button>
                 }
-                if !other_buttons.is_empty() {
-                    <key={card.button_group_key}>{ for other_buttons.iter().enumerate().map(keyed_button) }</>
+                if !card.buttons.is_empty() {
+                    <key={card.button_group_key}>{ for card.buttons.iter().enumerate().map(keyed_button) }</>
                 }
                 if let Some(href) = assignment_url.filter(|_| !card.has_ended_challenge) {
                     <Button size={ButtonSize::Small} {href}>{ label!("assignment-return") }</Button>
@@ -275,9 +263,6 @@ pub fn show_card(
                     >
                         { name }
                     </Button>
-                }
-                if let Some(back_button) = back_buttons.first() {
-                    { action_button(back_button, context.on_effect) }
                 }
                 if card.is_walkthrough && card.progress.is_some_and(|(_, count)| count > 1) {
                     <Button

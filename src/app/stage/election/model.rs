@@ -2,12 +2,15 @@
 //! triggers every timeout and delivery. It reads and writes the URL, and gives clicks and playback commands their
 //! meaning.
 
+use super::view::winner;
 use crate::app::stage::cluster::model::actions::{ClusterAction, Selected};
+use crate::app::stage::playback::model::paging::Paging;
 use crate::app::stage::playback::model::player::PlaybackMsg;
 use crate::app::stage::run::model::branch_message::BranchMsg;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::view_state::ViewMsg;
 use crate::document::input::single_run;
+use crate::label;
 use crate::raft::{Traffic, Verdict};
 use crate::scenario::Run;
 use crate::session::Session;
@@ -55,6 +58,17 @@ pub fn next_vote_message(sim: &Sim) -> Option<FlightName> {
     let (flight_key, _) = vote_flights
         .min_by_key(|(flight_key, flight)| (flight.message.summary().verdict == Verdict::Request, flight_key.to))?;
     Some((flight_key.from, flight_key.to, flight_key.number, flight_key.is_copy))
+}
+
+/// The buttons of the bottom bar. The forward one delivers the messages until a node has won.
+pub fn paging(session: &Session) -> Paging {
+    let next_message = if winner(session.sim()).is_some() { None } else { next_vote_message(session.sim()) };
+    Paging {
+        back: can_undo(session).then_some(Effect::Branches(BranchMsg::Undo)),
+        forward: next_message.map(|message| Effect::Act(ClusterAction::Deliver(message))),
+        forward_text: label!("election-deliver"),
+        is_forward_primary: next_message.is_some(),
+    }
 }
 
 /// What an effect asks of an election by hand.

@@ -1,20 +1,16 @@
 //! The text and the buttons beside an [election by hand](crate::app::stage::election), in which the user triggers every
 //! timeout and delivery.
 
-use super::model::{can_undo, next_vote_message};
-use super::view::{ElectionText, election_text, winner};
+use super::view::{election_text, winner, ElectionText};
 use crate::app::common::model::route::{Route, Subject};
 use crate::app::common::ui::address;
 use crate::app::common::ui::button::{Button, ButtonKind};
 use crate::app::common::ui::controls;
-use crate::app::stage::cluster::model::actions::ClusterAction;
 use crate::app::stage::playback::model::player::PlaybackMsg;
-use crate::app::stage::run::model::branch_message::BranchMsg;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::ui::PanelContext;
 use crate::label;
 use crate::lesson::story::TOUR;
-use crate::session::Session;
 use yew::prelude::*;
 
 /// A button without an effect gets no handler, which disables it.
@@ -42,6 +38,13 @@ pub fn panel(&PanelContext { run, session, on_effect, .. }: &PanelContext<'_>) -
                     { " " }
                     <b data-announce="true">{ instruction }</b>
                 </p>
+                if winner(session.sim()).is_some() {
+                    <p class="buttons">
+                        <Button kind={ButtonKind::Primary} href={address::of_lesson(TOUR)}>
+                            { label!("election-tour") }
+                        </Button>
+                    </p>
+                }
             </div>
             <p class="do">
                 <Button onclick={onclick(restart_effect, on_effect)}>{ label!("election-restart") }</Button>
@@ -51,23 +54,5 @@ pub fn panel(&PanelContext { run, session, on_effect, .. }: &PanelContext<'_>) -
                 }
             </p>
         </>
-    }
-}
-
-/// *Back*, and the main button. That delivers the messages until a node has won, and then leads to the tour.
-pub fn footer(session: &Session, on_effect: &Callback<Effect>) -> Html {
-    let back_effect = can_undo(session).then_some(Effect::Branches(BranchMsg::Undo));
-    let deliver_effect = next_vote_message(session.sim()).map(|message| Effect::Act(ClusterAction::Deliver(message)));
-    html! {
-        <footer class="playback">
-            <Button onclick={onclick(back_effect, on_effect)}>{ label!("control-back") }</Button>
-            if winner(session.sim()).is_some() {
-                <Button kind={ButtonKind::Primary} href={address::of_lesson(TOUR)}>{ label!("election-tour") }</Button>
-            } else {
-                <Button kind={ButtonKind::Primary} onclick={onclick(deliver_effect, on_effect)}>
-                    { label!("election-deliver") }
-                </Button>
-            }
-        </footer>
     }
 }

@@ -287,7 +287,7 @@ impl Source for RunSource<'_> {
             has_timeline_bar: true,
             // A lesson does not merge similar events, because its text may be about any one of them.
             is_simple_sandbox: self.context.is_sandbox() && self.context.is_free_run() && is_simple_view,
-            hides_footer: false,
+            hides_transport: false,
             is_by_hand: false,
         }
     }

@@ -187,7 +187,7 @@ impl Source for StorySource<'_> {
     /// Offers neither the protocol view nor the timeline, which would show terms and leaders before the story
     /// introduces them.
     fn controls(&self) -> Controls {
-        Controls { hides_footer: true, ..Controls::default() }
+        Controls { hides_transport: true, ..Controls::default() }
     }
 
     fn playback_controls(&self) -> PlaybackControls {

@@ -7,6 +7,7 @@ use crate::app::panels::share::model::targets::TARGET_FIELD;
 use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::model::places::Place;
 use crate::app::stage::cluster::model::actions::Selected;
+use crate::app::stage::election::model::paging;
 use crate::app::stage::election::view::{ElectionText, election_text};
 use crate::app::stage::playback::model::player::PlaybackMsg;
 use crate::app::stage::run::model::branch_message::BranchMsg;
@@ -59,6 +60,27 @@ fn at_most_30_words_precede_the_first_selection() {
     let ElectionText { headline, explanation, instruction: invitation } = BrowserTab::open("?election").caption();
     let text = [crate::label!("welcome-election"), headline, explanation, invitation.unwrap()].join(" ");
     assert!(text.split_whitespace().count() <= 30, "{text}");
+}
+
+#[test]
+fn the_forward_button_delivers_until_a_node_has_won_and_then_does_nothing() {
+    let mut tab = BrowserTab::open("?election");
+    tab.time_out(2);
+    while let Some(effect) = paging(tab.page().session().unwrap()).forward {
+        assert_ne!(tab.caption().headline, "Node 2 is the leader of term 1.");
+        tab.send(effect);
+    }
+    assert_eq!(tab.caption().headline, "Node 2 is the leader of term 1.");
+}
+
+#[test]
+fn requests_of_two_terms_on_one_link_have_different_names() {
+    let mut tab = BrowserTab::open("?election");
+    tab.time_out(2);
+    tab.time_out(2);
+    let flights = &tab.page().scene.as_ref().unwrap().flights;
+    let names: BTreeSet<_> = flights.iter().map(|flight| &flight.label).collect();
+    assert_eq!((flights.len(), names.len()), (8, 8), "{names:?}");
 }
 
 #[test]

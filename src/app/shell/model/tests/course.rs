@@ -150,7 +150,7 @@ fn the_main_button_alone_leads_through_every_chapter_to_the_challenge() {
         while card(&tab).limits_text.is_none() {
             let buttons = card(&tab).buttons;
             let give_up = buttons.iter().find(|button| button.text == "Just show me");
-            let primary = buttons.iter().find(|button| button.style == ButtonStyle::Primary);
+            let primary = buttons.iter().find(|button| button.style == ButtonStyle::Forward);
             tab.play(give_up.or(primary).expect(name).effect.clone());
             press_count += 1;
             assert!(press_count < if lesson.has_beats() { 50 } else { 20 }, "{name}");

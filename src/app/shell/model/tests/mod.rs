@@ -1,6 +1,7 @@
 mod address;
 mod attempts;
 mod beats;
+mod bottom_bar;
 mod by_hand;
 mod callouts;
 mod clients;

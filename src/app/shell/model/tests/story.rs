@@ -368,7 +368,7 @@ fn the_main_path_draws_an_arrow_within_40_words_and_takes_at_most_25_minutes() {
             let forward = card(&tab)
                 .buttons
                 .into_iter()
-                .find(|button| button.style == ButtonStyle::Primary)
+                .find(|button| matches!(button.style, ButtonStyle::Primary | ButtonStyle::Forward))
                 .map(|button| button.effect);
             tab.send(forward.unwrap_or(Effect::Lesson(LessonMsg::Next)));
         }

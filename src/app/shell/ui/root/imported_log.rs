@@ -50,7 +50,7 @@ impl Root {
                 { sidebar::replay_sidebar(imported_logs, replay, &self.panels.content.narration, notice, &on_log_msg) }
                 { self.toolbar() }
                 { cluster_view }
-                { self.footer() }
+                { self.footer(None) }
                 { self.panels() }
             </main>
         }

@@ -5,20 +5,23 @@ use super::{PanelContent, Root};
 use crate::app::common::ui::browser;
 use crate::app::common::ui::local_link::local_link_warning;
 use crate::app::panels::branches::ui::comparison;
-use crate::app::panels::protocol_view::model::workspace::{Arrangement, fits_workspace, replaces_ring};
+use crate::app::panels::protocol_view::model::workspace::{fits_workspace, replaces_ring, Arrangement};
 use crate::app::panels::protocol_view::ui::panels::Panels;
 use crate::app::panels::share::model::links;
 use crate::app::places::lessons::ui::handout::lesson_sheet;
 use crate::app::shell::model::message::PageMsg;
-use crate::app::shell::ui::footer::footer;
+use crate::app::shell::ui::footer::run_controls;
 use crate::app::shell::ui::sidebar::has_drawer;
 use crate::app::stage::callout::ui::callout_annotation;
+use crate::app::stage::chapter::model::content::{BarButtons, Card};
+use crate::app::stage::chapter::ui::playback_buttons;
 use crate::app::stage::cluster::ui::drawing::{Annotation, ClusterView};
 use crate::app::stage::cluster::view::arrows::DETAILED_NODES_MAX;
 use crate::app::stage::election;
 use crate::app::stage::node_table::ui::legend::legend;
 use crate::app::stage::node_table::ui::table::Table;
-use crate::app::stage::node_table::view::run::{TableOptions, node_table};
+use crate::app::stage::node_table::view::run::{node_table, TableOptions};
+use crate::app::stage::playback::ui::bar::bottom_bar;
 use crate::app::stage::run::model::protocol_view::Pane;
 use crate::app::stage::steps::ui::StepList;
 use crate::app::stage::steps::view::list::fault_positions;
@@ -119,15 +122,43 @@ impl Root {
         html! { <StepList {steps} {current} {fault_positions} on_time={self.callbacks.playback.clone()} /> }
     }
 
-    pub(super) fn footer(&self) -> Html {
+    /// The current chapter's card, and apart from it the buttons that it has in the footer.
+    pub(super) fn chapter(&self) -> (Option<Card>, Option<BarButtons>) {
+        let page = self.app.page();
+        let mut card = page.source().chapter_card(&self.panels.content.narration);
+        let bar_buttons = card.as_mut().and_then(|card| card.take_bar_buttons(self.has_transport()));
+        // The student has to say who they are before the lesson goes on.
+        if page.lesson_tracker.offered_claim.is_some() {
+            return (card, bar_buttons.map(|_| BarButtons::default()));
+        }
+        (card, bar_buttons)
+    }
+
+    fn has_transport(&self) -> bool {
+        !self.app.page().source().controls().hides_transport && !self.app.page().context().hides_transport()
+    }
+
+    pub(super) fn footer(&self, chapter_buttons: Option<BarButtons>) -> Html {
+        let (page, on_effect) = (self.app.page(), &self.callbacks.effect);
+        if let Some(session) = page.session().filter(|_| page.source().controls().is_by_hand) {
+            return bottom_bar(Some(election::model::paging(session)), Html::default(), on_effect);
+        }
+        let Some(BarButtons { paging, playback }) = chapter_buttons else {
+            return bottom_bar(None, self.run_controls(/* follows_paging */ false), on_effect);
+        };
+        let controls = html! {
+            if self.has_transport() {
+                { self.run_controls(/* follows_paging */ true) }
+            } else {
+                <key="sentences">{ playback_buttons(&playback, on_effect) }</>
+            }
+        };
+        bottom_bar(Some(paging), controls, on_effect)
+    }
+
+    fn run_controls(&self, follows_paging: bool) -> Html {
         let (motion, controls) = (&self.main_viewport.motion, self.app.page().source().controls());
-        if controls.hides_footer {
-            return Html::default();
-        }
         let session = self.app.page().session();
-        if let Some(session) = session.filter(|_| controls.is_by_hand) {
-            return election::ui::footer(session, &self.callbacks.effect);
-        }
         let now_us = session.map(|session| session.sim().now_us()).or(self.app.page().playhead_us()).unwrap_or(0);
         let position = session.map_or(0, |session| session.position());
         let timeline = html! {
@@ -152,7 +183,8 @@ impl Root {
                 }
             </div>
         };
-        footer(self.app.page(), timeline, motion.clock(), &self.callbacks.playback, &self.callbacks.effect)
+        let (on_time, on_effect) = (&self.callbacks.playback, &self.callbacks.effect);
+        run_controls(self.app.page(), timeline, motion.clock(), follows_paging, on_time, on_effect)
     }
 
     pub(super) fn panels(&self) -> Html {

@@ -16,7 +16,7 @@ use crate::app::places::{check_logs, what_if};
 use crate::app::shell::model::app::{AppMsg, LessonDownload, PracticePage};
 use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::model::places::{NavigationMsg, Place};
-use crate::app::shell::ui::embed::{OpenInFull, frame_warning};
+use crate::app::shell::ui::embed::{frame_warning, OpenInFull};
 use crate::app::shell::ui::header::{Header, ShareTarget};
 use crate::app::shell::ui::history::is_framed;
 use crate::app::shell::ui::message::RootMsg;
@@ -92,6 +92,7 @@ impl Root {
             page.explanation().map(|_| "explaining"),
             (page.view_state.overlay() == Overlay::NextLeader).then_some("next-leader"),
         );
+        let (card, chapter_buttons) = if self.is_cluster_only { (None, None) } else { self.chapter() };
         let table_width = match page.table_plan.width {
             TableWidth::Narrow => "narrow",
             TableWidth::Medium => "medium",
@@ -107,7 +108,7 @@ impl Root {
             >
                 { self.retained_region(|| self.header()) }
                 { self.retained_region(|| {
-                    sidebar(page, &self.panels.content.narration, inspection, self.bubble.is_some(), self.step_list(), callbacks)
+                    sidebar(page, &self.panels.content.narration, card, inspection, self.bubble.is_some(), self.step_list(), callbacks)
                 }) }
                 { self.retained_region(|| self.toolbar()) }
                 { self.cluster_view() }
@@ -121,7 +122,7 @@ impl Root {
                     ) }
                 }
                 if page.session().is_some() && !page.view_state.is_setting_up() {
-                    { self.retained_region(|| self.footer()) }
+                    { self.retained_region(|| self.footer(chapter_buttons)) }
                     { self.retained_region(|| self.panels()) }
                     { story_regions(page.context()) }
                     { outline.as_deref().map(show_outline) }

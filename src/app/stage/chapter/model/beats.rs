@@ -48,7 +48,7 @@ pub fn reading_buttons(run: RunContext<'_>) -> Vec<Button> {
     } else {
         Button::new(ButtonStyle::Playback, label!("welcome-play"), Effect::PlayBeats)
     };
-    vec![Button::new(ButtonStyle::Primary, label!("page-continue"), Effect::Lesson(LessonMsg::Next)), playback_button]
+    vec![Button::new(ButtonStyle::Forward, label!("page-continue"), Effect::Lesson(LessonMsg::Next)), playback_button]
 }
 
 /// Replaces the text of `card` with the sentences of the beats so far. Until the passage has finished, the card also
@@ -73,7 +73,6 @@ pub fn with_beats(mut card: Card, passage: Passage<'_>, run: RunContext<'_>) -> 
             skipped_note: card.skipped_note,
             answered_question: passage.is_answer.then(|| course.words().asks.clone()),
             buttons,
-            button_group_key: "beats",
             ..Card::default()
         };
     }

@@ -59,7 +59,7 @@ pub fn card(run: RunContext<'_>, narration: &Narration) -> Option<Card> {
             card = challenge::before_success(card, course);
         }
         if awaits_result || awaits_success {
-            // *Continue* takes the place of the button that would give up the task.
+            // The task can no longer be given up, and *Continue* skips to its result.
             card.buttons
                 .retain(|button| !matches!(button.effect, Effect::Lesson(LessonMsg::Next | LessonMsg::Guess(_))));
             if !run.playback.is_active() {
@@ -67,8 +67,8 @@ pub fn card(run: RunContext<'_>, narration: &Narration) -> Option<Card> {
                 card.buttons
                     .insert(0, Button::new(ButtonStyle::Secondary, label!("lessons-see-what-happens"), play_effect));
             }
-            card.buttons.insert(0, button(ButtonStyle::Primary, label!("page-continue"), LessonMsg::Next));
-            // A key that skips the result must not also press the button that comes next.
+            card.buttons.insert(0, button(ButtonStyle::Forward, label!("page-continue"), LessonMsg::Next));
+            // A key that plays the result must not also press the button that comes next.
             card.button_group_key = "result";
         }
         let rule = run.references().and_then(|references| references.rule);
@@ -158,7 +158,7 @@ fn scenario_chapter_card(run: RunContext<'_>, session: &Session, narration: &Nar
         Some(Button { style, text, effect: Effect::Playback(run.adjacent_chapter_msg(is_next)?) })
     };
     let buttons = [
-        chapter_button(true, ButtonStyle::Primary, label!("page-continue")),
+        chapter_button(true, ButtonStyle::Forward, label!("page-continue")),
         chapter_button(false, ButtonStyle::Back, label!("control-back")),
     ];
     Some(Card {
@@ -519,26 +519,26 @@ impl LessonChapter<'_> {
         let (course, (chapter_index, chapter_count)) = (self.course, self.course.place());
         let next_button = |style, text| Some(button(style, text, LessonMsg::Next));
         let forward_button = if self.is_playing {
-            course.walkthrough().and(next_button(ButtonStyle::Secondary, label!("walkthrough-skip")))
+            course.walkthrough().and(next_button(ButtonStyle::Pass, label!("walkthrough-skip")))
         } else if course.is_standalone_goal() {
             next_button(ButtonStyle::Secondary, label!("lessons-explore"))
         } else if course.waits_for_class() {
-            next_button(ButtonStyle::Primary, label!("lessons-show-the-answer"))
+            next_button(ButtonStyle::Forward, label!("lessons-show-the-answer"))
         } else if course.withholds_solution() {
             None
         } else if course.can_reveal() {
             let reveal_msg = LessonMsg::Guess(StudentResponse::ShowMe);
             Some(button(ButtonStyle::Secondary, label!("lessons-just-show-me"), reveal_msg))
         } else if course.is_open() && chapter_index + 1 < chapter_count {
-            next_button(ButtonStyle::Secondary, label!("page-continue"))
+            next_button(ButtonStyle::Pass, label!("page-continue"))
         } else if has_next_lesson || course.is_open() {
             next_button(ButtonStyle::Secondary, label!("lessons-explore"))
         } else if course.precedes_challenge() {
-            next_button(ButtonStyle::Primary, label!("challenge-start"))
+            next_button(ButtonStyle::Forward, label!("challenge-start"))
         } else if chapter_index + 1 == chapter_count && !course.precedes_follow_up() {
             next_button(ButtonStyle::Primary, label!("lessons-explore"))
         } else {
-            next_button(ButtonStyle::Primary, label!("page-continue"))
+            next_button(ButtonStyle::Forward, label!("page-continue"))
         };
         let undo_button = Button::new(ButtonStyle::Secondary, label!("page-undo"), Effect::Branches(BranchMsg::Undo));
         // Actions from before a reload cannot be undone, so offer to start again. A failed challenge already does.

@@ -1,6 +1,7 @@
 //! The card beside the cluster during a lesson, as plain data that is ready to be drawn.
 
 use crate::app::common::model::next_step::NextStep;
+use crate::app::stage::playback::model::paging::Paging;
 use crate::app::stage::run::model::effect::Effect;
 use crate::lesson::Successor;
 use crate::text::Sentence;
@@ -44,8 +45,6 @@ pub struct Card {
     pub question: Option<String>,
     /// What has happened before a shared question.
     pub recap: Vec<String>,
-    /// Whether the question is answered by acting on the run.
-    pub is_task: bool,
     /// Tells the student what to select in the picture, if a selection answers the question.
     pub instruction: Option<String>,
     pub choices: Vec<Choice>,
@@ -74,6 +73,7 @@ pub struct Card {
     pub has_ended_challenge: bool,
     /// Says that the chapters before this one were skipped.
     pub skipped_note: Option<String>,
+    /// Includes those that the bottom bar shows, until [`Card::take_bar_buttons`] has removed them.
     pub buttons: Vec<Button>,
     /// The focus never passes between buttons with different keys, so a repeated Enter cannot reveal an answer.
     pub button_group_key: &'static str,
@@ -110,6 +110,32 @@ impl Card {
         }
         self
     }
+
+    /// Removes the buttons that belong in the bottom bar; `None` for a card that is not one of a series. The buttons
+    /// that play and skip the sentences go there too, unless the bar `has_transport`, the run's own playback buttons.
+    pub fn take_bar_buttons(&mut self, has_transport: bool) -> Option<BarButtons> {
+        self.progress?;
+        let mut bar = BarButtons::default();
+        for button in std::mem::take(&mut self.buttons) {
+            match button.style {
+                ButtonStyle::Back => bar.paging.back = Some(button.effect),
+                ButtonStyle::Forward | ButtonStyle::Pass => {
+                    bar.paging.is_forward_primary = button.style == ButtonStyle::Forward;
+                    (bar.paging.forward, bar.paging.forward_text) = (Some(button.effect), button.text);
+                }
+                ButtonStyle::Playback | ButtonStyle::Skip if !has_transport => bar.playback.push(button),
+                _ => self.buttons.push(button),
+            }
+        }
+        Some(bar)
+    }
+}
+
+/// A chapter's part of the bottom bar.
+#[derive(Debug, Default)]
+pub struct BarButtons {
+    pub paging: Paging,
+    pub playback: Vec<Button>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -134,7 +160,12 @@ pub struct Choice {
 pub enum ButtonStyle {
     Primary,
     Secondary,
+    /// *Back* in the bottom bar.
     Back,
+    /// The forward button of the bottom bar. See [`Paging`] for what it must not do.
+    Forward,
+    /// The same button where it passes over something, such as an optional task, and so is not the main action.
+    Pass,
     /// Plays or pauses.
     Playback,
     /// Skips the remaining sentences. Only a screen reader and the tooltip have its whole text.

@@ -29,6 +29,9 @@ pub struct TransportProps {
     /// Whether there is nothing to go back to.
     #[prop_or_default]
     pub is_at_start: bool,
+    /// Whether the bar has another *Back*, from which this one must be told apart.
+    #[prop_or_default]
+    pub follows_paging: bool,
     pub send: Callback<PlaybackMsg>,
     /// A menu that is attached to *Step*.
     #[prop_or_default]
@@ -37,7 +40,16 @@ pub struct TransportProps {
 
 #[component]
 pub fn Transport(
-    TransportProps { is_playing, is_play_primary, is_step_primary, frame_progress, is_at_start, send, children }: &TransportProps,
+    TransportProps {
+        is_playing,
+        is_play_primary,
+        is_step_primary,
+        frame_progress,
+        is_at_start,
+        follows_paging,
+        send,
+        children,
+    }: &TransportProps,
 ) -> Html {
     // With `is_event: false`, *Back* and *Step* move by one notable change instead of one event.
     let send_on_click = |msg: PlaybackMsg| send.reform(move |_: MouseEvent| msg);
@@ -49,15 +61,20 @@ pub fn Transport(
     } else {
         (if is_last_frame { label!("practice-replay") } else { label!("page-play") }, "M4.5 1.5L14 8L4.5 14.5Z")
     };
+    let (back_label, back_caption) = if *follows_paging {
+        (label!("control-step-run-back"), label!("control-step-run-back"))
+    } else {
+        (label!("page-step-back"), label!("control-back"))
+    };
     html! {
         <div class="transport">
             <Button
-                label={label!("page-step-back")}
+                label={back_label}
                 unavailable={is_first_frame || *is_at_start}
                 onclick={send_on_click(PlaybackMsg::Back { is_event: false })}
             >
                 { button_icon("M12 2V14L5 8ZM3 2H5V14H3Z") }
-                <span class="caption">{ label!("control-back") }</span>
+                <span class="caption">{ back_caption }</span>
             </Button>
             <Button
                 kind={ButtonKind::primary_if(*is_play_primary)}

@@ -24,9 +24,9 @@ pub struct Controls {
     pub has_timeline_bar: bool,
     /// Whether steps pass over repetition, such as several rejected votes, and over the search for a leader.
     pub is_simple_sandbox: bool,
-    /// Whether the lesson's [card](crate::app::stage::chapter::model::content::Card) has the playback controls, instead
-    /// of the footer.
-    pub hides_footer: bool,
+    /// Whether the lesson's [card](crate::app::stage::chapter::model::content::Card) supplies all of the footer's
+    /// buttons, so that it has no *Step* and no timeline.
+    pub hides_transport: bool,
     /// Whether this is an [election by hand](crate::app::stage::election), in which selecting a node or an arrow acts
     /// on it at once. It has no toolbar, and two buttons replace the playback controls.
     pub is_by_hand: bool,

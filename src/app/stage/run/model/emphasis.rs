@@ -65,7 +65,8 @@ impl<'a> RunContext<'a> {
         self.lesson_player.pacing != Pacing::Waiting && self.playback.is_active()
     }
 
-    /// Whether the sentences' buttons replace the footer. The protocol view is for exploring, so it keeps both.
+    /// Whether the sentences' buttons replace the run's playback buttons. The protocol view is for exploring, so it
+    /// keeps both.
     pub(crate) fn hides_transport(&self) -> bool {
         self.is_reading() && !self.view_state.is_protocol_view
     }

@@ -25,7 +25,7 @@ fn button(style: ButtonStyle, label_id: &str, effect: Effect) -> Button {
 }
 
 fn continue_button() -> Button {
-    button(ButtonStyle::Primary, "page-continue", Effect::Lesson(LessonMsg::Next))
+    button(ButtonStyle::Forward, "page-continue", Effect::Lesson(LessonMsg::Next))
 }
 
 fn retry_button(style: ButtonStyle) -> Button {
@@ -67,9 +67,18 @@ pub fn story_card(run: RunContext<'_>) -> Option<Card> {
     };
     let chapter_index = course.chapter_index();
     let is_first_sentence = chapter_index == 0 && run.lesson_player.passage().is_some_and(|passage| passage.index == 0);
-    if !is_first_sentence && card.buttons.iter().all(|button| !matches!(button.effect, Effect::Lesson(LessonMsg::Back)))
-    {
+    if !is_first_sentence {
         card.buttons.push(button(ButtonStyle::Back, "control-back", Effect::Lesson(LessonMsg::Back)));
+    }
+    // A walkthrough can end with any chapter of the story. Going on then leaves it, which the bottom bar never does.
+    let (step_index, step_count) = course.place();
+    let is_last_step = step_index + 1 == step_count;
+    if is_last_step && passage.is_none() && !course.waits_for_class() && run.result_position().is_none() {
+        for button in &mut card.buttons {
+            if matches!(button.style, ButtonStyle::Forward | ButtonStyle::Pass) {
+                (button.style, button.text) = (ButtonStyle::Secondary, label!("lessons-explore"));
+            }
+        }
     }
     let (story, is_walkthrough) = (story_place.story, course.walkthrough().is_some());
     // The card links to the parts of the story, unless the story is included in a walkthrough, which has its own steps.
@@ -181,17 +190,10 @@ impl StoryChapter<'_> {
     /// The card while the student acts on the cluster, or after that attempt has failed.
     fn task_card(&self, attempt: &Attempt) -> Card {
         let (StoryPlace { text, clip, is_retest, .. }, is_open_ended) = (self.story_place, self.course.is_open_ended());
-        let card = Card {
-            question: Some(self.course.words().asks.clone()),
-            is_task: true,
-            button_group_key: "task",
-            ..Card::default()
-        };
-        let forward_button = if is_open_ended {
-            Button { style: ButtonStyle::Secondary, ..continue_button() }
-        } else {
-            solution_button()
-        };
+        let card =
+            Card { question: Some(self.course.words().asks.clone()), button_group_key: "task", ..Card::default() };
+        let forward_button =
+            if is_open_ended { Button { style: ButtonStyle::Pass, ..continue_button() } } else { solution_button() };
         if let Some(outcome) = attempt.failure() {
             let failure_reasons = if is_retest { &text.retest.failures } else { &text.failures };
             let reason = if let Outcome::Failed(index) = outcome {
@@ -271,7 +273,7 @@ impl StoryChapter<'_> {
             Activity::Rematch(_) => {
                 let buttons = vec![
                     choose_again_button("story-another-attack"),
-                    Button { style: ButtonStyle::Secondary, ..continue_button() },
+                    Button { style: ButtonStyle::Pass, ..continue_button() },
                 ];
                 (Verdict::Correct, label!("story-raft-holds"), buttons)
             }

@@ -154,8 +154,8 @@ pub fn is_on_stage(page: &Page) -> bool {
 /// The run, if it is in view with its playback controls.
 fn playable_session(page: &Page) -> Option<&Session> {
     let (run, controls) = (page.context(), page.source().controls());
-    let has_footer = !controls.is_by_hand && !controls.hides_footer && !run.hides_transport();
-    page.session().filter(|_| is_on_stage(page) && has_footer && !run.withholds_controls())
+    let has_transport = !controls.is_by_hand && !controls.hides_transport && !run.hides_transport();
+    page.session().filter(|_| is_on_stage(page) && has_transport && !run.withholds_controls())
 }
 
 /// The run, if the toolbar is there too.

@@ -104,6 +104,7 @@ story-arrow-bid = bid { $price }
 story-arrow-write = write
 story-arrow-saved = saved
 story-message = { $name }, from { $from } to { $to }
+story-message-term = { $name } (term { $term })
 
 ## The bidders. A line of a receipt has at most 21 letters, or 11 Chinese characters.
 

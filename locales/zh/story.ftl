@@ -101,6 +101,7 @@ story-arrow-bid = 出价 { $price }
 story-arrow-write = 写入
 story-arrow-saved = 已保存
 story-message = { $name }，从{ $from } 到{ $to }
+story-message-term = { $name }（任期 { $term }）
 
 ## The bidders. A line of a receipt has at most 21 letters, or 11 Chinese characters.
 

@@ -47,9 +47,15 @@ fn simplify_message(flight: &Flight, vocabulary: Vocabulary) -> Option<Flight> {
     let text = arrow_text(&flight, vocabulary)?;
     let endpoint_name =
         |id| if client_number(id).is_some() { label!("page-client") } else { node_name(id, vocabulary) };
-    let accessible_name =
-        label!("story-message", name = text.trim(), from = endpoint_name(flight.from), to = endpoint_name(flight.to));
     let term = if vocabulary >= Vocabulary::Terms { flight.term } else { NO_TERM };
+    // The picture gives the term as a colour. Two requests on one link may differ in nothing else.
+    let name = if term == NO_TERM {
+        text.trim().to_owned()
+    } else {
+        label!("story-message-term", name = text.trim(), term = term)
+    };
+    let accessible_name =
+        label!("story-message", name = name, from = endpoint_name(flight.from), to = endpoint_name(flight.to));
     Some(Flight { text, label: accessible_name, term, rpc: None, ..flight })
 }
 

@@ -145,6 +145,18 @@ test("Back and Continue keep their place and size from a lesson's first sentence
   }
 });
 
+test("Enter leads to the end of the tour, and no further", async (t) => {
+  const page = await visit(t, "?lesson=tour&chapter=6", { reducedMotion: "reduce" });
+  await button(page, "Continue").focus();
+  for (let presses = 0; presses < 12; presses += 1) {
+    await pass(page, 400);
+    await page.keyboard.press("Enter");
+  }
+  assert.match(await page.locator(".lesson a.primary").getAttribute("href"), /lesson=invent-raft/);
+  assert.match(page.url(), /lesson=tour/);
+  assert.equal(await page.locator(".lesson h1:focus").count(), 1);
+});
+
 test("three quick presses advance one chapter", async (t) => {
   const page = await visit(t, "?lesson=leader-dies");
   await page.locator(".lesson").waitFor();

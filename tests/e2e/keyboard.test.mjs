@@ -79,7 +79,7 @@ test("the keyboard alone follows the tour, steps through an election, shares it 
   page = await visit(t, "?lesson=log-repair", options);
   await expectFocus(page, ".lesson h1", /^Each entry is.*$/);
   await select(button(page, "Skip to the question"), ".question h1:has-text('Will the first request')", /^.+$/);
-  await select(button(page, "yes"), ".lesson", /^To test its guess.*$/);
+  await select(button(page, "yes"), ".forward", /^To test its guess.*$/);
   await select(button(page, "Skip to the result"), ".forward", /^The answer is “no”.*You said “yes”/s);
 });
 

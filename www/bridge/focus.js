@@ -11,10 +11,11 @@ const CONTROL = "a, button, input, select, summary, [role=button]";
  */
 const SUCCESSORS = [
   [".story", ".story .question h1", ".story .forward.primary"],
+  [".lesson", ".forward.primary"],
   [".stage", ".stage .message.answer[tabindex='0']", ".stage .message[tabindex='0']", ".stage .node"],
   [".past-steps", ".past-steps [tabindex='0']"],
   [".toolbar", ".toolbar button"],
-  [".playback", ".lesson .question h1", ".playback .play", ".playback .forward"],
+  [".playback", ".lesson .question h1", ".forward.primary", ".playback .play", ".playback .forward"],
 ];
 
 /** @type {Element[]} The focused element and its ancestors, which it no longer knows once it is removed. */

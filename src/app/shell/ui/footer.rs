@@ -9,7 +9,7 @@ use crate::app::stage::cluster::view::requests::has_waiting_write;
 use crate::app::stage::playback::model::player::PlaybackMsg;
 use crate::app::stage::playback::ui::destinations::destination_menu;
 use crate::app::stage::playback::ui::speed::SpeedMenu;
-use crate::app::stage::playback::ui::transport::{button_icon, Transport};
+use crate::app::stage::playback::ui::transport::{Transport, button_icon};
 use crate::app::stage::run::model::controls::PlaybackControls;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::toolbar::ToolbarMsg;

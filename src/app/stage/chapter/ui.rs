@@ -8,7 +8,7 @@ use crate::app::common::ui::controls::{click_handler, segmented_control};
 use crate::app::common::ui::recap::recap_list;
 use crate::app::common::ui::sentence::render_sentence;
 use crate::app::stage::chapter::model::content::{self, BeatText, ButtonStyle, Card, Choice, Verdict};
-use crate::app::stage::chapter::model::outline::{current_text, Line, LineState};
+use crate::app::stage::chapter::model::outline::{Line, LineState, current_text};
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::view_state::Overlay;
 use crate::app::stage::run::ui::PanelContext;

@@ -1,7 +1,7 @@
 //! The text and the buttons beside an [election by hand](crate::app::stage::election), in which the user triggers every
 //! timeout and delivery.
 
-use super::view::{election_text, winner, ElectionText};
+use super::view::{ElectionText, election_text, winner};
 use crate::app::common::model::route::{Route, Subject};
 use crate::app::common::ui::address;
 use crate::app::common::ui::button::{Button, ButtonKind};

@@ -27,7 +27,8 @@ fn press_forward_to_the_end(url: &str) -> Card {
     let chapter_index = |tab: &BrowserTab| tab.page().lesson_player.course().map(Course::chapter_index);
     for _ in 0..PRESSES_MAX {
         let (card, paging) = card_and_paging(&tab);
-        let can_reveal = tab.page().lesson_player.course().is_some_and(Course::can_reveal);
+        let can_reveal =
+            tab.page().lesson_player.course().is_some_and(|course| course.can_reveal() && !course.is_open_ended());
         let (index_before, text) = (chapter_index(&tab), card.headline.clone());
         match paging.forward {
             Some(effect) => tab.play(effect),

@@ -16,7 +16,7 @@ use crate::app::places::{check_logs, what_if};
 use crate::app::shell::model::app::{AppMsg, LessonDownload, PracticePage};
 use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::model::places::{NavigationMsg, Place};
-use crate::app::shell::ui::embed::{frame_warning, OpenInFull};
+use crate::app::shell::ui::embed::{OpenInFull, frame_warning};
 use crate::app::shell::ui::header::{Header, ShareTarget};
 use crate::app::shell::ui::history::is_framed;
 use crate::app::shell::ui::message::RootMsg;

@@ -2,7 +2,7 @@
 
 use crate::app::common::ui::button::ButtonKind;
 use crate::app::common::ui::controls::click_handler;
-use crate::app::common::ui::dropdown::{menu_item, Dropdown};
+use crate::app::common::ui::dropdown::{Dropdown, menu_item};
 use crate::app::stage::playback::model::player::PlaybackMsg;
 use crate::label;
 use crate::session::{Condition, Jump};

@@ -1,6 +1,6 @@
 //! The menu that selects the playback speed.
 
-use crate::app::common::ui::dropdown::{radio_item, Dropdown};
+use crate::app::common::ui::dropdown::{Dropdown, radio_item};
 use crate::app::stage::playback::model::player::{Pace, PlaybackMsg};
 use crate::label;
 use yew::prelude::*;

@@ -161,7 +161,7 @@ test("an edited copy and a dropped walkthrough return after a reload", async (t)
 
   await dropFile(page, RELEASED.localStorage["raftwerk.walkthrough.1.1"]);
   await page.locator(".walkthrough").getByText("and no leader").waitFor();
-  await page.locator(".walkthrough").getByRole("button", { name: "Continue" }).click();
+  await button(page, "Continue").click();
   await page.waitForURL(/step=2/);
   await reload(page);
   await page.locator(".walkthrough").getByText("Who wins?").waitFor();

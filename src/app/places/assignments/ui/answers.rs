@@ -67,7 +67,10 @@ pub fn for_student(work: &StudentWork, lessons: &[Lesson]) -> Html {
     html! {
         <>
             { challenge_list(&work.assignment, &work.solution_links, &work.help_counts, lessons, &href) }
-            if !mistake_rows.is_empty() { <h2>{ label!("assignment-review-lessons") }</h2><ul>{ mistake_rows }</ul> }
+            if !mistake_rows.is_empty() {
+                <h2>{ label!("assignment-review-lessons") }</h2>
+                <ul>{ mistake_rows }</ul>
+            }
         </>
     }
 }

@@ -61,7 +61,9 @@ pub(crate) fn message_details(page: &Page, pointed_message: Option<FlightName>) 
     if !is_fast_forwarding {
         entries.extend(page.source().carried_entries());
     }
-    let stated_vote = page.callout.as_ref().and_then(Callout::stated_vote);
+    // In the protocol view, the label stays, because it names the RPC.
+    let stated_vote =
+        page.callout.as_ref().filter(|_| !page.view_state.is_protocol_view).and_then(Callout::stated_vote);
     let attention = Attention { narrated, stated_vote, ..page.context().attention(pointed_message) };
     MessageDetails { entries, attention, is_playing: page.is_moving() }
 }

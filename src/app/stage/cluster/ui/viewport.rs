@@ -29,9 +29,8 @@ impl Viewport {
     /// Updates the layout for a scene with the current clients, and prepares its animation. That includes
     /// the arrival of `delivered_messages`.
     pub fn lay_out(&mut self, scene: &Scene, at_us: u64, delivered_messages: &[MessageId]) {
-        let has_two_clients = self.clients.len() == 2;
-        // Two clients need a different arrangement, with one in each upper corner.
-        let old_layout = self.layout.as_ref().filter(|layout| layout.client_placement.is_some() == has_two_clients);
+        // Named clients need a different arrangement. Two of them stand in the upper corners.
+        let old_layout = self.layout.as_ref().filter(|layout| layout.named_client_count == self.clients.len());
         if let Some(area) = &self.area
             && !old_layout.is_some_and(|layout| layout.is_valid_for(scene, area))
         {

@@ -124,8 +124,7 @@ impl SceneLayout {
         arcs: &[Range<usize>],
         side: &ClientSide<'_>,
     ) -> Option<(PartitionLines, Point)> {
-        let all_places = self.client_places(cutter.ring);
-        let place_with = |room: Room| {
+        let place_with = |all_places: &[Point], room: Room| {
             let places: Vec<_> =
                 all_places.iter().copied().filter(|&place| self.has_room(place, room, space, side)).collect();
             if places.is_empty() {
@@ -149,10 +148,14 @@ impl SceneLayout {
         };
         // For a blocked link alone, or inside its own circle, the client needs only to stay clear.
         let most_room = if arcs.is_empty() || side.circle_radius.is_some() { Room::Figure } else { Room::Receipt };
-        [Room::Receipt, Room::Arrows, Room::Figure, Room::Nothing]
-            .into_iter()
-            .filter(|&room| room >= most_room)
-            .find_map(place_with)
+        let place_among = |places: &[Point], least_room: Room| {
+            let rooms = [Room::Receipt, Room::Arrows, Room::Figure, Room::Nothing].into_iter();
+            rooms.filter(|room| (most_room..=least_room).contains(room)).find_map(|room| place_with(places, room))
+        };
+        // The receipts of a named client are so wide that they fit only in the middle.
+        let in_middle =
+            (self.named_client_count > 0).then(|| place_among(&[cutter.ring.client_position()], Room::Figure));
+        in_middle.flatten().or_else(|| place_among(&self.client_places(cutter.ring), Room::Nothing))
     }
 
     /// The places of a request's receipt: below the clients, where it replaces a single client's name, or else to the

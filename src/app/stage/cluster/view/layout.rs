@@ -57,6 +57,8 @@ pub struct SceneLayout {
     pub(crate) client_count: u8,
     /// The place of their receipt.
     pub(super) receipt_area: Option<Rect>,
+    /// How many clients a lesson names.
+    pub(crate) named_client_count: usize,
     /// Set if two clients are drawn beside the nodes, instead of one inside their ring.
     pub(crate) client_placement: Option<ClientPlacement>,
 }
@@ -144,6 +146,7 @@ impl SceneLayout {
             nodes: Vec::new(),
             client_count: 1,
             receipt_area: None,
+            named_client_count: clients.len(),
             client_placement,
             inputs,
         };

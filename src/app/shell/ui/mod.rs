@@ -7,6 +7,7 @@
 //! `www/bridge/` handles files, images and embed messages, which are typed in `protocol.d.ts`. `assets.js` has the
 //! hashed names of the files that load on demand.
 
+pub mod bottom_bar;
 pub mod callbacks;
 pub mod embed;
 mod failed_downloads;

@@ -4,10 +4,10 @@
 
 use super::view::winner;
 use crate::app::stage::cluster::model::actions::{ClusterAction, Selected};
-use crate::app::stage::playback::model::paging::Paging;
 use crate::app::stage::playback::model::player::PlaybackMsg;
 use crate::app::stage::run::model::branch_message::BranchMsg;
 use crate::app::stage::run::model::effect::Effect;
+use crate::app::stage::run::model::paging::Paging;
 use crate::app::stage::run::model::view_state::ViewMsg;
 use crate::document::input::single_run;
 use crate::label;

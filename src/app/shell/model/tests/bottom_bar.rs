@@ -4,9 +4,9 @@ use super::lessons::LESSONS;
 use super::tab::BrowserTab;
 use crate::app::shell::model::message::PageMsg;
 use crate::app::stage::chapter::model::content::Card;
-use crate::app::stage::playback::model::paging::Paging;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::lesson_player::LessonMsg;
+use crate::app::stage::run::model::paging::Paging;
 use crate::lesson::walkthrough::{Step, Walkthrough};
 use crate::lesson::{Course, StudentResponse, story};
 

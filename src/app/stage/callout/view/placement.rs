@@ -9,9 +9,9 @@ use super::content::Callout;
 use crate::app::stage::cluster::view::arrows::{Arrows, Rect};
 use crate::app::stage::cluster::view::layout::{NodePosition, SceneLayout};
 use crate::app::stage::cluster::view::lines::{line_width, wrap};
-use crate::app::stage::cluster::view::placement::{Point, distance, float, interpolate};
+use crate::app::stage::cluster::view::placement::{Disc, Point, distance, float, interpolate};
 use crate::app::stage::cluster::view::scene::Scene;
-use crate::app::stage::cluster::view::space::{Disc, Space};
+use crate::app::stage::cluster::view::space::Space;
 use std::f64::consts::TAU;
 use std::ops::RangeInclusive;
 

@@ -1,8 +1,8 @@
 //! The card beside the cluster during a lesson, as plain data that is ready to be drawn.
 
 use crate::app::common::model::next_step::NextStep;
-use crate::app::stage::playback::model::paging::Paging;
 use crate::app::stage::run::model::effect::Effect;
+use crate::app::stage::run::model::paging::Paging;
 use crate::lesson::Successor;
 use crate::text::Sentence;
 

@@ -3,9 +3,8 @@
 //! The nodes keep their places on the ring, and a [cut](super::cuts) separates each arc of neighbours that are on the
 //! same side. If one cut is not enough to tell the sides apart, each node also gets the letter of its side.
 
-use super::placement::{Point, Rect, float, interpolate};
+use super::placement::{Disc, Point, Rect, float, interpolate};
 use super::shapes::{point, polar_point};
-use super::space::Disc;
 use std::ops::Range;
 
 /// The number of straight pieces of a cut.

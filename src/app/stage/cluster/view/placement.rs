@@ -133,3 +133,30 @@ impl Rect {
         (dx * dx + dy * dy).sqrt()
     }
 }
+
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct Disc {
+    pub centre: Point,
+    pub radius: f64,
+}
+
+impl Disc {
+    /// Discs that cover a straight line, whose half width changes evenly from its start to its end.
+    pub fn along([from, to]: [Point; 2], [start_radius, end_radius]: [f64; 2]) -> impl Iterator<Item = Self> {
+        const SPACING: f64 = 4.0;
+        let length = distance(from, to);
+        let offsets = (0..).map(|index| SPACING * float(index)).take_while(move |&offset| offset < length);
+        offsets.map(move |offset| offset / length).chain([1.0]).map(move |fraction| Self {
+            centre: interpolate(from, to, fraction),
+            radius: start_radius + (end_radius - start_radius) * fraction,
+        })
+    }
+
+    pub fn touches(self, rect: Rect) -> bool {
+        rect.distance(self.centre) < self.radius
+    }
+
+    pub fn touches_disc(self, other: Self) -> bool {
+        distance(self.centre, other.centre) < self.radius + other.radius
+    }
+}

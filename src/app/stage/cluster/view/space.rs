@@ -12,39 +12,12 @@
 
 use super::layout::SceneLayout;
 use super::node_layout::NodeLayout;
-use super::placement::{Point, Rect, distance, float, interpolate};
+use super::placement::{Disc, Point, Rect, distance};
 use super::scene::Scene;
 
 /// Half the width of the wall on a blocked link, and the least distance from any wall, in pixels.
 const LINK_WALL_HALF_WIDTH: f64 = 2.5;
 const WALL_GAP: f64 = 1.0;
-
-#[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Disc {
-    pub centre: Point,
-    pub radius: f64,
-}
-
-impl Disc {
-    /// Discs that cover a straight line, whose half width changes evenly from its start to its end.
-    pub fn along([from, to]: [Point; 2], [start_radius, end_radius]: [f64; 2]) -> impl Iterator<Item = Self> {
-        const SPACING: f64 = 4.0;
-        let length = distance(from, to);
-        let offsets = (0..).map(|index| SPACING * float(index)).take_while(move |&offset| offset < length);
-        offsets.map(move |offset| offset / length).chain([1.0]).map(move |fraction| Self {
-            centre: interpolate(from, to, fraction),
-            radius: start_radius + (end_radius - start_radius) * fraction,
-        })
-    }
-
-    pub fn touches(self, rect: Rect) -> bool {
-        rect.distance(self.centre) < self.radius
-    }
-
-    pub fn touches_disc(self, other: Self) -> bool {
-        distance(self.centre, other.centre) < self.radius + other.radius
-    }
-}
 
 /// The parts of a picture that have been placed so far.
 #[derive(Clone, Debug)]

@@ -6,7 +6,6 @@ pub mod glide;
 pub mod moment;
 pub mod next_task;
 mod obstacle;
-pub mod paging;
 pub mod player;
 pub mod recorded;
 pub mod repeats;

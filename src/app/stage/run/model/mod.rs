@@ -17,6 +17,7 @@ pub mod live_question;
 pub mod membership;
 pub mod offer;
 pub mod option_change;
+pub mod paging;
 pub mod passage;
 pub mod possible_actions;
 pub mod protocol_view;

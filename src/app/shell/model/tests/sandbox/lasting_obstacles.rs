@@ -31,10 +31,8 @@ impl Sandbox {
 
     /// Node 4 is running beside three voters, of which node 1 leads.
     fn with_newcomer() -> Self {
-        let mut run = Run { replicas: 4, ..Run::newcomer() };
-        let crate::raft::ProtocolSettings::Classic(raft) = &mut run.protocol else { unreachable!() };
-        raft.newcomers = crate::raft::ReplicaSet::only(ReplicaId(3));
-        let mut sandbox = Self::linked(&run);
+        let run = Run { replicas: 4, ..Run::newcomer() };
+        let mut sandbox = Self::with_raft_setting(&run, &["newcomers"], serde_json::json!([4]));
         sandbox.click("Force timeout, 1, Deliver all, Write, Deliver all");
         sandbox
     }

@@ -1,7 +1,6 @@
 //! A node that ignores a message, or acts on a changed rule, says so.
 
 use super::*;
-use crate::raft::{ProtocolSettings, Variant};
 use crate::sim::{Command, DeliveryKey};
 
 impl Sandbox {
@@ -61,10 +60,8 @@ fn an_acknowledgement_for_a_deposed_leader_is_ignored_with_a_reason() {
 
 #[test]
 fn a_voter_that_has_lost_its_log_by_a_changed_rule_says_so() {
-    let mut run = Run::newcomer();
-    let ProtocolSettings::Classic(raft) = &mut run.protocol else { unreachable!() };
-    raft.options.set_variant(Variant::VolatileLog, true);
-    let mut sandbox = Sandbox::linked(&run);
+    let variants = serde_json::json!(["volatile_log"]);
+    let mut sandbox = Sandbox::with_raft_setting(&Run::newcomer(), &["variants"], variants);
     sandbox.click("Force timeout, 1, Deliver all, Partition, 4, 5, Split, Write, Deliver all");
     sandbox.click("Crash, 1, Restart, 1, Cancel, Heal, Force timeout, 5");
     let (request, _) = sandbox.sim().flights().find(|(key, _)| key.to == ReplicaId(0)).unwrap();

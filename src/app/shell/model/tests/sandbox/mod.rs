@@ -74,8 +74,13 @@ impl Sandbox {
 
     /// A Raft cluster whose leaders never append a no-op entry, as in a scenario that does not ask for them.
     fn without_no_ops() -> Self {
-        let mut scenario: serde_json::Value = serde_json::from_str(&Run::newcomer().to_json()).unwrap();
-        scenario["protocol"]["classic"]["rules"]["no_op_on_demand"] = false.into();
+        Self::with_raft_setting(&Run::newcomer(), &["rules", "no_op_on_demand"], false.into())
+    }
+
+    /// A run with one setting of Raft changed, as in a scenario file.
+    fn with_raft_setting(run: &Run, path: &[&str], value: serde_json::Value) -> Self {
+        let mut scenario: serde_json::Value = serde_json::from_str(&run.to_json()).unwrap();
+        *path.iter().fold(&mut scenario["protocol"]["classic"], |object, key| &mut object[key]) = value;
         Self::linked(&Run::from_json(&scenario.to_string()).unwrap())
     }
 

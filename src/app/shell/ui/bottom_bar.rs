@@ -2,8 +2,8 @@
 
 use crate::app::common::ui::button::{Button, ButtonKind};
 use crate::app::common::ui::controls::click_handler;
-use crate::app::stage::playback::model::paging::Paging;
 use crate::app::stage::run::model::effect::Effect;
+use crate::app::stage::run::model::paging::Paging;
 use crate::label;
 use yew::prelude::*;
 

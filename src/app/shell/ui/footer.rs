@@ -55,7 +55,7 @@ fn round_buttons(page: &Page, kind: ButtonKind, on_effect: &Callback<Effect>) ->
 }
 
 /// `clock` is the element into which each animation frame writes the time. `follows_paging` is true if the bar begins
-/// with a chapter's buttons, which leave *Deliver all* and *Drop all* room only in the menu.
+/// with a chapter's buttons, in which case *Deliver all* and *Drop all* move into the menu.
 pub fn run_controls(
     page: &Page,
     timeline: Html,

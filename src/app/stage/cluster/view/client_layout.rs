@@ -31,9 +31,9 @@ const DIRECTION_COUNT: usize = 24;
 /// To be off all links between nodes, a client moves this much further, as a fraction of the ring's radius.
 const LINK_PENALTY: f64 = 0.15;
 
-/// What a client has room for, the most first.
+/// What must fit at a client's position, from the strictest requirement to the weakest.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-enum Room {
+enum Fit {
     /// Its receipt too, away from the messages between neighbouring nodes.
     Receipt,
     /// Its figure, and an arrow to each node.
@@ -101,7 +101,7 @@ impl SceneLayout {
         places.into_iter().map(|(_, place)| place).collect()
     }
 
-    fn has_room(&self, place: Point, room: Room, space: &Space, side: &ClientSide<'_>) -> bool {
+    fn fits_at(&self, place: Point, fit: Fit, space: &Space, side: &ClientSide<'_>) -> bool {
         let half_side = side.circle_radius.unwrap_or_else(|| FIGURE_HALF_SIZE * self.client_radius());
         let arrow_length = 2.0 * self.head_size() + self.client_radius();
         let leaves_arrow =
@@ -111,12 +111,13 @@ impl SceneLayout {
             let lanes_width = self.client_radius() + 2.0 * self.mark_radius();
             [place, receipt.centre].into_iter().any(|point| distance_to_segment(point, from, to) < lanes_width)
         };
-        (room > Room::Figure || space.is_free(Rect::square(place, half_side)))
-            && (room > Room::Arrows || self.positions.iter().all(leaves_arrow))
-            && (room > Room::Receipt || space.is_free(receipt) && !side.outer_links.iter().any(is_in_lanes))
+        (fit > Fit::Figure || space.is_free(Rect::square(place, half_side)))
+            && (fit > Fit::Arrows || self.positions.iter().all(leaves_arrow))
+            && (fit > Fit::Receipt || space.is_free(receipt) && !side.outer_links.iter().any(is_in_lanes))
     }
 
-    /// The straightest way to cut off some arcs that leaves the most room for the client, and its place there.
+    /// Chooses the partition's lines and the client's position. It takes the strictest [`Fit`] that is possible, and
+    /// the straightest lines that allow it.
     pub(super) fn place_client(
         &self,
         space: &Space,
@@ -124,13 +125,13 @@ impl SceneLayout {
         arcs: &[Range<usize>],
         side: &ClientSide<'_>,
     ) -> Option<(PartitionLines, Point)> {
-        let place_with = |all_places: &[Point], room: Room| {
+        let place_with = |all_places: &[Point], fit: Fit| {
             let places: Vec<_> =
-                all_places.iter().copied().filter(|&place| self.has_room(place, room, space, side)).collect();
+                all_places.iter().copied().filter(|&place| self.fits_at(place, fit, space, side)).collect();
             if places.is_empty() {
                 return None;
             }
-            let tight_choices = (room == Room::Nothing).then(|| cutter.tight_choices(arcs));
+            let tight_choices = (fit == Fit::Nothing).then(|| cutter.tight_choices(arcs));
             let mut choices = cutter.choices(arcs).chain(tight_choices.into_iter().flatten());
             choices.find_map(|lines| {
                 let mut space = space.clone();
@@ -141,21 +142,21 @@ impl SceneLayout {
                         lines.crossings(node.centre, place).next().is_none() == is_reachable
                     })
                 };
-                let fits = |&place: &Point| self.has_room(place, room, &space, side) && is_on_own_side(place);
+                let fits = |&place: &Point| self.fits_at(place, fit, &space, side) && is_on_own_side(place);
                 let place = places.iter().copied().find(fits)?;
                 Some((lines, place))
             })
         };
         // For a blocked link alone, or inside its own circle, the client needs only to stay clear.
-        let most_room = if arcs.is_empty() || side.circle_radius.is_some() { Room::Figure } else { Room::Receipt };
-        let place_among = |places: &[Point], least_room: Room| {
-            let rooms = [Room::Receipt, Room::Arrows, Room::Figure, Room::Nothing].into_iter();
-            rooms.filter(|room| (most_room..=least_room).contains(room)).find_map(|room| place_with(places, room))
+        let strictest_fit = if arcs.is_empty() || side.circle_radius.is_some() { Fit::Figure } else { Fit::Receipt };
+        let place_among = |places: &[Point], weakest_fit: Fit| {
+            let fits = [Fit::Receipt, Fit::Arrows, Fit::Figure, Fit::Nothing].into_iter();
+            fits.filter(|fit| (strictest_fit..=weakest_fit).contains(fit)).find_map(|fit| place_with(places, fit))
         };
         // The receipts of a named client are so wide that they fit only in the middle.
         let in_middle =
-            (self.named_client_count > 0).then(|| place_among(&[cutter.ring.client_position()], Room::Figure));
-        in_middle.flatten().or_else(|| place_among(&self.client_places(cutter.ring), Room::Nothing))
+            (self.named_client_count > 0).then(|| place_among(&[cutter.ring.client_position()], Fit::Figure));
+        in_middle.flatten().or_else(|| place_among(&self.client_places(cutter.ring), Fit::Nothing))
     }
 
     /// The places of a request's receipt: below the clients, where it replaces a single client's name, or else to the
@@ -171,7 +172,7 @@ impl SceneLayout {
         [below, left, right, (x, y - 1.2 * radius - half_height)].map(|centre| Rect { centre, half_size })
     }
 
-    /// The area of the receipt of the clients inside the ring. `None` if there is none, or if it has no room.
+    /// The area of the receipt of the clients inside the ring. `None` if there is none, or if it fits nowhere.
     pub(super) fn place_receipt(
         &self,
         scene: &Scene,

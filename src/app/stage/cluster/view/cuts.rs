@@ -13,7 +13,7 @@ use std::ops::Range;
 /// A cut is a parabola. Each step moves its control point by this fraction of the ring's radius.
 const BEND_STEP: f64 = 0.15;
 /// A cut bends away from its arc at most as far as the centre of the ring, so that it crosses no other cut. It can bend
-/// further into a wide arc, to make room for the client.
+/// further into a wide arc, so that the client fits on the other side.
 const OUTWARD_STEPS_MAX: i8 = 7;
 const INWARD_STEPS_MAX: i8 = 16;
 /// How far the ends of a cut may move from the middle between two nodes, as a fraction of their distance.

@@ -44,8 +44,8 @@ test("no row of the steps is cut, however high the rows and the list are and whe
     await page.setViewportSize({ ...LAPTOP, height });
     await list.evaluate((it, top) => { it.scrollTop = top; }, scrollTop);
     const rows = await list.evaluate(async (it) => {
-      // The page's own observer reports in the same frame as this one.
-      await new Promise((done) => { new IntersectionObserver(done).observe(it); });
+      // Observers of one frame report in any order, so only the second frame's is sure to follow the page's own.
+      for (let frame = 0; frame < 2; frame += 1) await new Promise((done) => { new IntersectionObserver(done).observe(it); });
       const edges = it.getBoundingClientRect();
       return [...it.children].map((row) => {
         const { top, bottom } = row.getBoundingClientRect();

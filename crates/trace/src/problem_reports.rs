@@ -34,6 +34,10 @@ pub(crate) struct ProblemReports {
     last_author: Option<String>,
     /// How often that server has changed in the current file.
     author_changes: usize,
+    /// How many lines precede the current file.
+    file_start: u32,
+    /// The last line of each file that has been counted. A copy of the file repeats the lines up to there.
+    counted_lines: BTreeMap<String, u32>,
 }
 
 /// A log format, and for hashicorp/raft the Raft group. Several products may share a host and its journal.
@@ -82,8 +86,8 @@ fn source<'a>(file: &'a str, line: &'a str) -> &'a str {
 }
 
 impl ProblemReports {
-    pub(crate) fn start_file(&mut self) {
-        (self.last_author, self.author_changes) = (None, 0);
+    pub(crate) fn start_file(&mut self, file_start: u32) {
+        (self.last_author, self.author_changes, self.file_start) = (None, 0, file_start);
     }
 
     /// Records that a hashicorp/raft server names itself in a line without a prefix.
@@ -149,7 +153,12 @@ impl ProblemReports {
             let timeline = timelines.entry((file.clone(), origin.clone())).or_default();
             timeline.add(TimedLine { number: line_number, stamp, is_named: false, claim });
         }
-        self.add(report, line_source);
+        let line_in_file = line_number - self.file_start;
+        let counted_line = self.counted_lines.entry(file.to_owned()).or_default();
+        if line_in_file > *counted_line {
+            *counted_line = line_in_file;
+            self.add(report, line_source);
+        }
         true
     }
 

@@ -40,6 +40,8 @@ struct LineCounts {
 pub struct Importer {
     readers: Readers,
     file_names: FileNames,
+    /// The name of the current file, or of the earlier file of which it is a copy.
+    original_name: String,
     processes: Processes,
     aftermaths: Aftermaths,
     /// The parsed lines that `processes` has finished with, and that go to `splitter` next.
@@ -74,6 +76,7 @@ impl Importer {
         Ok(Self {
             readers: Readers::new(patterns)?,
             file_names: FileNames::default(),
+            original_name: String::new(),
             processes: Processes::default(),
             aftermaths: Aftermaths::new(),
             ready_readings: Vec::new(),
@@ -107,8 +110,9 @@ impl Importer {
         })?;
         let name = self.file_names.distinct(name, &head);
         self.import.files.push((name.clone(), self.line));
-        self.splitter.start_file(&name);
-        self.problem_reports.start_file();
+        self.original_name = self.file_names.original(&name, head.clone());
+        self.splitter.start_file(&self.original_name);
+        self.problem_reports.start_file(self.line);
         self.start_run();
         self.add_lines(&mut head.as_slice().chain(source)).map_err(|problem| ReadError::File { name, problem })?;
         if self.splitter.has_too_many_nodes { Err(ReadError::TooManyNodes) } else { Ok(()) }
@@ -284,9 +288,9 @@ impl Importer {
         let text = &*line.text;
         let readings = self.read(line_number, text);
         let is_trace_line = readings.iter().flatten().any(|reading| reading.format == Format::Lines);
-        let file_name = self.import.files.last().map_or("", |(name, _)| name);
-        let is_problem =
-            !is_trace_line && !self.splitter.is_recording() && self.problem_reports.read(file_name, line_number, text);
+        let is_problem = !is_trace_line
+            && !self.splitter.is_recording()
+            && self.problem_reports.read(&self.original_name, line_number, text);
         if let Some(excerpts) = &mut self.excerpts {
             excerpts.add(line_number, text, is_problem || readings.as_ref().is_ok_and(|readings| !readings.is_empty()));
         }

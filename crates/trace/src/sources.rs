@@ -23,15 +23,18 @@ pub(crate) fn source_key<'a>(origin: &'a str, file: &'a str) -> &'a str {
     origin_or_file.rsplit_once(".log").filter(is_extension).map_or(origin_or_file, |(stem, _)| stem)
 }
 
-/// Keeps apart files that have the same name, as the logs of several servers often do.
+/// Keeps apart files that have the same name, as the logs of several servers often do, and recognises a copy that has
+/// another name.
 #[derive(Debug, Default)]
 pub(crate) struct FileNames {
     /// The first bytes of each different file that was added under a name.
     heads_by_name: BTreeMap<String, Vec<Vec<u8>>>,
+    /// The first file that began with these bytes.
+    names_by_head: BTreeMap<Vec<u8>, String>,
 }
 
 impl FileNames {
-    /// Two files with one name are the same log if they begin with this many equal bytes.
+    /// Two files are the same log if they begin with this many equal bytes.
     pub(crate) const HEAD_BYTES: u64 = 4_096;
 
     /// The name, with a number if a different file has it. After the extension, the number would mark a rotated file.
@@ -46,6 +49,11 @@ impl FileNames {
         }
         let (stem, extension) = name.split_at(source_key("", name).len());
         self.distinct(format!("{stem} ({}){extension}", index + 1).trim_start(), head)
+    }
+
+    /// The name of the file of which this one is a copy, or else its own. A copy must not count as another server.
+    pub(crate) fn original(&mut self, name: &str, head: Vec<u8>) -> String {
+        self.names_by_head.entry(head).or_insert_with(|| name.to_owned()).clone()
     }
 }
 

@@ -177,7 +177,9 @@ fn hashicorp_layouts_identify_the_node_by_address_or_file() {
     let json = r#"{"@message":"entering candidate state","@module":"nomad.raft","@timestamp":"2025-03-04T03:12:01.1Z","node":{},"term":7}
 {"@message":"entering leader state","@module":"nomad.raft","@timestamp":"2025-03-04T03:12:01.2Z","leader":{}}"#;
     for log in [&vault, old, json] {
-        let import = import(&[("a.log", log.replace("NODE", "a")), ("b.log", log.replace("NODE", "b"))]);
+        // Equal files would be one server's.
+        let other_log = log.replace("01.1", "01.0");
+        let import = import(&[("a.log", log.replace("NODE", "a")), ("b.log", other_log.replace("NODE", "b"))]);
         let section = &import.sections[0];
         assert_eq!(
             (fault_lines(&import).len(), section.trace.names.len(), section.clock.is_some()),

@@ -1,7 +1,7 @@
 //! What must stay the same when the logs of a real cluster are added to, renamed, reordered, joined or cut.
 
 use crate::trace::files::{
-    Files, assert_no_failures, cluster, fault_lines, import, line_ms, ms_of_day, recordings, subsets, try_import,
+    Files, assert_no_failures, cluster, import, line_ms, ms_of_day, recordings, subsets, try_import,
 };
 use raftwerk::internal::report::{ElectionRow, SectionReport, log_report as report};
 use raftwerk::raft::RoleKind;
@@ -136,11 +136,15 @@ fn the_order_and_the_names_of_the_files_do_not_change_the_findings() {
 }
 
 #[test]
-fn a_file_that_is_added_twice_adds_no_node_and_no_violation() {
+fn a_copy_of_a_file_does_not_change_the_findings_whatever_its_name() {
     check_recordings(|files| {
-        let counts = |import: Import| (import.nodes(), fault_lines(&import).len());
-        let (once, twice) = (counts(import(files)), counts(import(&[files.to_vec(), files.to_vec()].concat())));
-        Vec::from_iter((once != twice).then(|| format!("{once:?} becomes {twice:?}")))
+        let expected = findings(&import(files));
+        let check_copies = |prefix: &str| {
+            let copies = files.iter().map(|(name, log)| (format!("{prefix}{name}"), log.clone()));
+            let with_copies: Files = files.iter().cloned().chain(copies).collect();
+            difference(&format!("copied to {prefix:?}"), &expected, try_import(&with_copies, ""))
+        };
+        ["", "copy of ", "backup/"].into_iter().filter_map(check_copies).collect()
     });
 }
 

@@ -263,8 +263,14 @@ impl SceneLayout {
     /// The fraction of its path at which a lost message disappears: at a partition line, in front of the wall on a
     /// blocked link, or else just after halfway.
     pub(crate) fn loss_fraction(&self, from: Point, to: Point, wall_fraction: Option<f64>) -> f64 {
-        let before_wall = wall_fraction.map(|fraction| fraction - 0.4 * self.radius / distance(from, to));
-        self.partition_lines.crossings(from, to).reduce(f64::min).or(before_wall).unwrap_or(0.6)
+        let radius_fraction = self.radius / distance(from, to).max(1.0);
+        // A partition line may also pass between a node and the end of the path.
+        let [start, end] = [-0.5 * radius_fraction, 1.0 + 0.5 * radius_fraction];
+        let crossings = self.partition_lines.crossings(interpolate(from, to, start), interpolate(from, to, end));
+        let at_partition =
+            crossings.reduce(f64::min).map(|crossing| (start + crossing * (end - start)).clamp(0.0, 1.0));
+        let before_wall = wall_fraction.map(|fraction| (fraction - 0.4 * radius_fraction).max(0.15));
+        at_partition.or(before_wall).unwrap_or(0.6)
     }
 
     /// The ends of a slow or blocked link, just outside its nodes. It runs between the lanes of the arrows.

@@ -226,6 +226,28 @@ fn a_wall_is_straight_where_the_nodes_leave_room() {
 }
 
 #[test]
+fn a_message_that_the_partition_stops_has_its_cross_on_the_wall() {
+    for ((screen, width, height, rem), node_count) in
+        SCREENS.into_iter().flat_map(|screen| [3, 5].map(|count| (screen, count)))
+    {
+        let mut sandbox = Sandbox::unstarted(Family::Classic, node_count);
+        sandbox.click("Partition, 1, Split, Force timeout, 1");
+        let page = &sandbox.visit.page;
+        let scene = page.scene.as_ref().unwrap();
+        let layout = SceneLayout::new(scene, &StageArea { width, height, rem, has_client: true }, &[]);
+        let details = message_details(page, None);
+        let arrows = Arrows::new(scene, &layout, &details, sandbox.session().playhead_us(), &Arrows::default());
+        let wall = layout.visible_cuts();
+        assert_eq!(arrows.arrows.len(), usize::from(node_count - 1));
+        for cross in arrows.arrows.iter().map(|arrow| arrow.mark_position(1.0)) {
+            let pieces = wall.iter().flat_map(|line| line.array_windows());
+            let gap = pieces.map(|&[from, to]| distance_to_segment(cross, from, to)).fold(f64::INFINITY, f64::min);
+            assert!(gap <= layout.mark_radius(), "{gap} px with {node_count} nodes, {screen}");
+        }
+    }
+}
+
+#[test]
 fn a_vote_that_a_callout_states_has_no_label() {
     let area = StageArea { width: 660.0, height: 496.0, rem: 16.0, has_client: true };
     let count = |sandbox: &Sandbox, kind| sandbox.parts(&area).iter().filter(|part| part.kind == kind).count();

@@ -70,10 +70,8 @@ impl Arrow {
             None => 1.0,
             // The user dropped it at this point.
             Some(Some(thousandths)) => initial_progress + (1.0 - initial_progress) * f64::from(thousandths) / 1_000.0,
-            // The network lost it. At least 15% of the route is drawn, so that the arrow is visible.
-            Some(None) => {
-                layout.loss_fraction(route.from, route.to, wall_fraction(scene, flight.from, flight.to)).max(0.15)
-            }
+            // The network lost it.
+            Some(None) => layout.loss_fraction(route.from, route.to, wall_fraction(scene, flight.from, flight.to)),
         };
         let mark = Mark::default();
         Some(Self {

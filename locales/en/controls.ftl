@@ -448,6 +448,7 @@ lessons-correct = Correct!
 lessons-skip = Skip
 lessons-one-solution = Here is one solution.
 lessons-skip-to-question = Skip to the question
+lessons-play-explanation = Play the explanation
 lessons-skip-to-result = Skip to the result
 lessons-hidden-until-answer = Answer the question to see this.
 # A lesson’s text states its rule after exactly these characters.

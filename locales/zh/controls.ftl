@@ -435,6 +435,7 @@ lessons-correct = 答对了！
 lessons-skip = 跳过
 lessons-one-solution = 这是一种解法。
 lessons-skip-to-question = 跳过，直接看问题
+lessons-play-explanation = 播放讲解
 lessons-skip-to-result = 跳过，直接看结果
 lessons-hidden-until-answer = 回答问题后才会显示。
 lessons-rule = 规则：

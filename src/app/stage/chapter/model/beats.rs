@@ -46,7 +46,9 @@ pub fn reading_buttons(run: RunContext<'_>) -> Vec<Button> {
     let playback_button = if run.is_playing_beats() {
         Button::new(ButtonStyle::Playback, label!("welcome-pause"), Effect::Playback(PlaybackMsg::PlayPause))
     } else {
-        Button::new(ButtonStyle::Playback, label!("welcome-play"), Effect::PlayBeats)
+        // The protocol view also has the run's own *Play*.
+        let text = label!(if run.view_state.is_protocol_view { "lessons-play-explanation" } else { "welcome-play" });
+        Button::new(ButtonStyle::Playback, text, Effect::PlayBeats)
     };
     vec![Button::new(ButtonStyle::Forward, label!("page-continue"), Effect::Lesson(LessonMsg::Next)), playback_button]
 }

@@ -13,6 +13,8 @@ const SLOWDOWN = sized(4, 1);
 const AIM_MS = 100;
 /** Long enough for the browser to report a press, and for the next one not to count as a double tap. */
 const REST_MS = sized(700, 320);
+/** How long the visitor looks at the page before the first press. */
+const FIRST_LOOK_MS = sized(3_000, 320);
 
 const inMenu = (name) => (page) => page.getByRole("menu").getByText(name, { exact: true });
 const onNode = (id) => (page) => node(page, id);
@@ -50,8 +52,8 @@ function watchPresses() {
 /** The longest time of each name. */
 async function timePresses(browser, address) {
   const { page, context, done } = await open(browser, address, { ...DEVICES.phone, real: true, reducedMotion: "no-preference", script: watchPresses });
-  await page.waitForTimeout(REST_MS);
   await (await context.newCDPSession(page)).send("Emulation.setCPUThrottlingRate", { rate: SLOWDOWN });
+  await page.waitForTimeout(FIRST_LOOK_MS);
   const times = {};
   for (const [name, locate = () => button(page, name)] of PRESSES) {
     await locate(page).tap({ timeout: 20_000 });

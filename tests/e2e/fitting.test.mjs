@@ -57,6 +57,29 @@ test("no row of the steps is cut, however high the rows and the list are and whe
   }
 });
 
+test("Share and Why? appear with their heading, which stays in its place and keeps the focus as they fill in", async (t) => {
+  for (const viewport of [LAPTOP, { width: 390, height: 664 }]) {
+    for (const [name, panel, content] of [["Share", ".drawer", "#link"], ["Why?", ".explaining > .narration", ".chain"]]) {
+      const page = await visit(t, FIGURE_8, still(viewport));
+      await page.evaluate(([panel, content]) => {
+        window.look = () => ({
+          places: [...document.querySelectorAll(`${panel} :is(h1, .close)`)].map((it) => it.getBoundingClientRect().toJSON()),
+          isFilled: Boolean(document.querySelector(content)),
+        });
+        new MutationObserver(() => {
+          if (document.querySelector(panel)) window.firstLook ??= window.look();
+        }).observe(document.body, { subtree: true, childList: true });
+      }, [panel, content]);
+      await button(page, name).click();
+      await page.locator(content).waitFor();
+      const [first, last] = await page.evaluate(() => [window.firstLook, window.look()]);
+      assert.deepEqual(first, { ...last, isFilled: false }, `${name} ${viewport.width}`);
+      assert.equal(await page.locator(`${panel} h1:focus`).count(), 1);
+      await page.close();
+    }
+  }
+});
+
 test("a legend of two lines is whole in an embed and in the protocol view", async (t) => {
   for (const [url, viewport] of [[`?embed${RIVAL_WRITES_QUESTION}`, { width: 640, height: 460 }], [`?view=protocol${FIGURE_8}`, LAPTOP]]) {
     const page = await visit(t, url, still(viewport));

@@ -88,7 +88,32 @@ pub fn Causes(CausesProps { link, target }: &CausesProps) -> Html {
     (*sentence_list).clone().unwrap_or_else(nothing)
 }
 
+/// The panel has only its heading while it `is_opening`.
 pub fn panel(
+    explanation: &Explanation,
+    is_opening: bool,
+    context: &PanelContext<'_>,
+    on_why: &Callback<WhyMsg>,
+) -> Html {
+    let cause_chain = &explanation.investigation.chain;
+    html! {
+        <>
+            <h1
+                class={classes!("headline", (cause_chain.topic == Topic::Violation).then_some("alarm"))}
+                tabindex="-1"
+                data-announce="true"
+            >
+                { wording::plain(context.session, &title(&explanation.inquiry, cause_chain)) }
+            </h1>
+            if !is_opening {
+                { answer(explanation, context, on_why) }
+            }
+        </>
+    }
+}
+
+/// The chain of causes, the buttons that replay the run, and the other questions.
+fn answer(
     explanation: &Explanation,
     &PanelContext { run, session, on_effect, .. }: &PanelContext<'_>,
     on_why: &Callback<WhyMsg>,
@@ -119,13 +144,6 @@ pub fn panel(
     };
     html! {
         <>
-            <h1
-                class={classes!("headline", (cause_chain.topic == Topic::Violation).then_some("alarm"))}
-                tabindex="-1"
-                data-announce="true"
-            >
-                { wording::plain(session, &title(inquiry, cause_chain)) }
-            </h1>
             <div data-announce="true" aria-busy={is_testing_causes.to_string()}>
                 { sentences(inquiry, cause_chain, Some((session.position(), on_effect))) }
                 if is_testing_causes {

@@ -17,6 +17,7 @@ mod option_change;
 pub mod page;
 pub mod places;
 pub mod projection;
+pub mod rehearsal;
 pub mod shortcuts;
 pub mod slide;
 pub mod source;

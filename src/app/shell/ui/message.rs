@@ -33,6 +33,10 @@ pub enum RootMsg {
     HistoryMoved,
     /// The user has been idle for long enough that the URL in the address bar can be updated.
     AddressDue,
+    /// Nothing has happened for a moment, so the rehearsal of the first presses can go on.
+    Idle,
+    /// The browser has painted the first part of a panel that has just opened.
+    PanelOpened,
     /// Panics, to test the crash screen.
     Panic,
 }

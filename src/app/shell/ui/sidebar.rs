@@ -46,6 +46,15 @@ use yew::prelude::*;
 /// The most characters of a question that stand beside its QR code.
 const QUESTION_CHARS_MAX: usize = 200;
 
+/// What the sidebar leaves out.
+#[derive(Clone, Copy)]
+pub struct Omissions {
+    /// The callout, because the cluster view has it.
+    pub callout: bool,
+    /// All of *Share* or *Why?* but its heading, because the panel is just opening.
+    pub panel_body: bool,
+}
+
 /// A warning while rules are disabled, so that the run is not mistaken for the real protocol.
 fn disabled_rules_warning(session: &Session) -> Html {
     let (_, warning) = wording::changed_rules_notice(session);
@@ -120,7 +129,7 @@ fn is_for_class(page: &Page) -> bool {
     page.preferences.is_presenting || address::current().other_parameters.get("projector").is_some()
 }
 
-fn current_panel(page: &Page, callbacks: &Callbacks) -> Option<Html> {
+fn current_panel(page: &Page, omissions: Omissions, callbacks: &Callbacks) -> Option<Html> {
     let (context, on_effect) = (&callbacks.panel_context(page)?, &callbacks.effect);
     let content = match page.view_state.overlay() {
         Overlay::NewCluster => new_cluster::ui::form::panel(
@@ -148,7 +157,9 @@ fn current_panel(page: &Page, callbacks: &Callbacks) -> Option<Html> {
         ),
         Overlay::Agenda => walkthrough::ui::agenda::panel(page.lesson_player.course()?, on_effect),
         Overlay::Branches => branches::ui::list::panel(context),
-        Overlay::Why => why::ui::panel(page.explanation()?, context, &callbacks.page.reform(PageMsg::Why)),
+        Overlay::Why => {
+            why::ui::panel(page.explanation()?, omissions.panel_body, context, &callbacks.page.reform(PageMsg::Why))
+        }
         Overlay::NextLeader => why::ui::next_leader_panel(
             page.panels.why.next_leaders()?,
             context,
@@ -161,6 +172,7 @@ fn current_panel(page: &Page, callbacks: &Callbacks) -> Option<Html> {
             None => share::ui::form::panel(
                 context,
                 page.sharing()?,
+                omissions.panel_body,
                 page.preferences.is_presenting,
                 page.offered_walkthrough().map(|content| SharedWalkthrough {
                     content: content.clone(),
@@ -189,7 +201,7 @@ pub fn sidebar(
     narration: &Rc<Narration>,
     card: Option<Card>,
     inspection: Option<&Inspection>,
-    is_callout_in_cluster: bool,
+    omissions: Omissions,
     step_list: Html,
     callbacks: &Callbacks,
 ) -> Html {
@@ -197,7 +209,7 @@ pub fn sidebar(
     // With a key for each panel, Yew does not reuse the elements of one for the next.
     let panel_key = format!("{:?}", page.view_state.overlay());
     // Most panels open in a drawer, which then also shows the notice. The others take the place of the narration.
-    let (drawer, inline_panel, notice) = match current_panel(page, callbacks) {
+    let (drawer, inline_panel, notice) = match current_panel(page, omissions, callbacks) {
         Some(panel) if has_drawer(page) => (
             html! { <section class="words drawer" key={panel_key.clone()}>{ panel }{ notice }</section> },
             None,
@@ -228,7 +240,7 @@ pub fn sidebar(
     let sandbox_session =
         page.session().filter(|_| !page.view_state.is_setting_up() && page.lesson_player.course().is_none());
     let quotation = page.callout.as_ref().map(Callout::quotation);
-    let inline_callout = if is_callout_in_cluster { None } else { page.callout.as_ref() };
+    let inline_callout = if omissions.callout { None } else { page.callout.as_ref() };
     html! {
         <>
             <>{ drawer }</>

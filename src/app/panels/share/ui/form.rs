@@ -47,6 +47,8 @@ pub struct SharedWalkthrough {
 #[derive(Clone, PartialEq, Properties)]
 pub struct ShareProps {
     pub sharing: Sharing,
+    /// Whether the panel has only its heading, so that it appears quickly.
+    pub is_opening: bool,
     pub is_presenting: bool,
     pub walkthrough: Option<SharedWalkthrough>,
     /// Opens the walkthrough editor.
@@ -120,38 +122,47 @@ pub fn Share(props: &ShareProps) -> Html {
         }
         _ => (label!("page-share-this-moment"), label!("page-link-to-this-moment")),
     };
+    let body = || {
+        html! {
+            <>
+                { picker }
+                if target.is_run() {
+                    { note_fields(&sharing.note, &on_effect.reform(Effect::SetNote)) }
+                }
+                if sharing.note.is_too_long() {
+                    <p class="wrong" role="alert">{ label!("share-note-too-long", max = NOTE_CHARS_MAX) }</p>
+                } else {
+                    { sharing.distant_note.as_ref().map(|note| distant_note(note, target, on_effect)) }
+                    { sharing.answers.as_ref().map(|answers| answer_picker(answers, props.is_presenting, on_effect)) }
+                    { link_controls(&address::shared(&sharing.route), &link_label, &copied_text, on_ask) }
+                    if let Some(omission) = &sharing.omission {
+                        <p class="note">{ omission.clone() }</p>
+                    }
+                }
+                if let Some(walkthrough) = walkthrough {
+                    <p class="do">
+                        <Button onclick={on_open_editor.reform(|_| ())}>
+                            { label!("author-edit", count = walkthrough.step_count) }
+                        </Button>
+                    </p>
+                }
+                if let Some(texts) = &props.classroom_texts {
+                    { classroom_section(texts, &copied_text) }
+                }
+                if !sharing.note.is_too_long() {
+                    <ExportSections share_props={props.clone()} copied_text={copied_text.clone()} />
+                }
+                { manual::links(&[manual::SANDBOX, manual::SHARING]) }
+            </>
+        }
+    };
     html! {
         <section class="share-panel" aria-label={label!("page-share")}>
             { close_panel_button(on_effect) }
             <h1 class="headline" tabindex="-1">{ heading }</h1>
-            { picker }
-            if target.is_run() {
-                { note_fields(&sharing.note, &on_effect.reform(Effect::SetNote)) }
+            if !props.is_opening {
+                { body() }
             }
-            if sharing.note.is_too_long() {
-                <p class="wrong" role="alert">{ label!("share-note-too-long", max = NOTE_CHARS_MAX) }</p>
-            } else {
-                { sharing.distant_note.as_ref().map(|note| distant_note(note, target, on_effect)) }
-                { sharing.answers.as_ref().map(|answers| answer_picker(answers, props.is_presenting, on_effect)) }
-                { link_controls(&address::shared(&sharing.route), &link_label, &copied_text, on_ask) }
-                if let Some(omission) = &sharing.omission {
-                    <p class="note">{ omission.clone() }</p>
-                }
-            }
-            if let Some(walkthrough) = walkthrough {
-                <p class="do">
-                    <Button onclick={on_open_editor.reform(|_| ())}>
-                        { label!("author-edit", count = walkthrough.step_count) }
-                    </Button>
-                </p>
-            }
-            if let Some(texts) = &props.classroom_texts {
-                { classroom_section(texts, &copied_text) }
-            }
-            if !sharing.note.is_too_long() {
-                <ExportSections share_props={props.clone()} copied_text={copied_text.clone()} />
-            }
-            { manual::links(&[manual::SANDBOX, manual::SHARING]) }
         </section>
     }
 }
@@ -399,6 +410,7 @@ pub fn table_panel(table: &crate::setup::Table, is_confirmed: bool, on_effect: &
 pub fn panel(
     &PanelContext { run, session, on_effect, .. }: &PanelContext<'_>,
     sharing: Sharing,
+    is_opening: bool,
     is_presenting: bool,
     walkthrough: Option<SharedWalkthrough>,
     on_open_editor: Callback<()>,
@@ -416,6 +428,7 @@ pub fn panel(
     html! {
         <Share
             {sharing}
+            {is_opening}
             {is_presenting}
             {walkthrough}
             {classroom_texts}

@@ -118,7 +118,8 @@ impl Root {
             self.compared_viewport.details.is_playing = self.main_viewport.details.is_playing;
             self.compared_viewport.lay_out(scene, compared_run.session().playhead_us(), &[]);
         }
-        self.slide = Slide::of(self.app.page()).map(|slide| SlideView::new(slide, self.slide.take(), playhead_us));
+        let slide = if self.opening_panel.is_some() { None } else { Slide::of(self.app.page()) };
+        self.slide = slide.map(|slide| SlideView::new(slide, self.slide.take(), playhead_us));
         set_visible_terms(self.terms_on_screen());
     }
 
@@ -223,5 +224,6 @@ impl Root {
             self.requested_frame =
                 Some(request_animation_frame(move |now_ms| link.send_message(RootMsg::Frame(now_ms))));
         }
+        self.schedule_rehearsal();
     }
 }

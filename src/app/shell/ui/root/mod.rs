@@ -4,6 +4,7 @@ pub mod focus;
 mod frames;
 mod imported_log;
 mod input;
+mod paint;
 mod practice;
 mod regions;
 mod screens;
@@ -31,6 +32,7 @@ use crate::app::places::lessons::ui::list;
 use crate::app::shell::model::app::address::HistoryWork;
 use crate::app::shell::model::app::{App, AppMsg, LessonDownload, LoadConditions, PracticePage};
 use crate::app::shell::model::message::PageMsg;
+use crate::app::shell::model::rehearsal::Rehearsal;
 use crate::app::stage::callout::view::placement::Bubble;
 use crate::app::stage::cluster::model::actions::Selected;
 use crate::app::stage::cluster::ui::viewport::Viewport;
@@ -48,6 +50,7 @@ use gloo_events::EventListener;
 use gloo_render::AnimationFrame;
 use gloo_timers::callback::Timeout;
 use gloo_utils::document;
+use paint::AfterPaint;
 use std::rc::Rc;
 use throttle::Throttled;
 use wasm_bindgen_futures::spawn_local;
@@ -57,6 +60,8 @@ use yew::prelude::*;
 const GRADING_SLICE_MS: f64 = 30.0;
 /// The same for a hidden tab, which may get only one timer per second.
 const HIDDEN_GRADING_SLICE_MS: f64 = 1_000.0;
+/// How long nothing must have happened before each piece of the rehearsal.
+const IDLE_MS: u32 = 20;
 /// The selector of the heading of any screen.
 const HEADING: &str = "h1, [role=heading]";
 
@@ -114,6 +119,8 @@ struct Timers {
     address: Option<Timeout>,
     /// Starts the next slice of the replays for *Why?*.
     cause_test: Option<Timeout>,
+    /// Starts the next piece of the rehearsal.
+    rehearsal: Option<Timeout>,
 }
 
 /// The model, and the state that only rendering needs: cached content, measured sizes, the focus and timers.
@@ -150,6 +157,10 @@ pub struct Root {
     popup: Option<Popup>,
     is_loading_lessons: bool,
     timers: Timers,
+    /// `None` once it is over, and in an embed, because a host page may have many of those.
+    rehearsal: Option<Rehearsal>,
+    /// Set from the press on *Share* or *Why?* until the panel has been painted. Its larger parts are left out meanwhile.
+    opening_panel: Option<AfterPaint>,
     /// Asks for confirmation before the tab closes, while there is work that could not be stored.
     leave_guard: Option<EventListener>,
     _listeners: Vec<EventListener>,
@@ -189,6 +200,8 @@ impl Component for Root {
             popup: None,
             is_loading_lessons: false,
             timers: Timers::default(),
+            rehearsal: (!browser::is_embedded()).then(Rehearsal::default),
+            opening_panel: None,
             leave_guard: None,
         };
         root.start_browser_work();
@@ -241,6 +254,15 @@ impl Component for Root {
             RootMsg::AddressDue => {
                 self.update_history();
                 Redraw::Nothing
+            }
+            RootMsg::Idle => {
+                self.rehearsal.take_if(|rehearsal| !rehearsal.advance());
+                self.schedule_rehearsal();
+                Redraw::Nothing
+            }
+            RootMsg::PanelOpened => {
+                self.opening_panel = None;
+                self.redraw()
             }
             RootMsg::Panic => panic!("a deliberate panic"),
         };
@@ -301,7 +323,12 @@ impl Root {
                 }
             });
         }
+        let overlay_before = self.app.page().view_state.overlay();
         let redraw = self.app.update(msg, narration_word_count);
+        let overlay = self.app.page().view_state.overlay();
+        if overlay != overlay_before && matches!(overlay, Overlay::Share | Overlay::Why) {
+            self.opening_panel = AfterPaint::new(self.callbacks.root.reform(|()| RootMsg::PanelOpened));
+        }
         self.start_browser_work();
         if redraw == Redraw::All {
             self.refresh();
@@ -316,6 +343,16 @@ impl Root {
             let send = self.callbacks.root.clone();
             #[expect(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "a short, positive delay")]
             Timeout::new(delay_ms.ceil() as u32, move || send.emit(RootMsg::AddressDue))
+        });
+    }
+
+    /// The rehearsal waits while anything moves, which it would disturb, and on the screens that have no run.
+    fn schedule_rehearsal(&mut self) {
+        let page = self.app.page();
+        let is_at_run = page.screen().is_none() && self.app.place_states().practice_page.is_none();
+        self.timers.rehearsal = (self.rehearsal.is_some() && is_at_run && self.requested_frame.is_none()).then(|| {
+            let send = self.callbacks.root.clone();
+            Timeout::new(IDLE_MS, move || send.emit(RootMsg::Idle))
         });
     }
 

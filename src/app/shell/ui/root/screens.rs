@@ -21,7 +21,7 @@ use crate::app::shell::ui::header::{Header, ShareTarget};
 use crate::app::shell::ui::history::is_framed;
 use crate::app::shell::ui::message::RootMsg;
 use crate::app::shell::ui::retained::Retained;
-use crate::app::shell::ui::sidebar::{has_drawer, sidebar};
+use crate::app::shell::ui::sidebar::{Omissions, has_drawer, sidebar};
 use crate::app::stage::chapter::model::outline::outline;
 use crate::app::stage::chapter::ui::show_outline;
 use crate::app::stage::node_table::view::width::TableWidth;
@@ -93,6 +93,7 @@ impl Root {
             (page.view_state.overlay() == Overlay::NextLeader).then_some("next-leader"),
         );
         let (card, chapter_buttons) = if self.is_cluster_only { (None, None) } else { self.chapter() };
+        let omissions = Omissions { callout: self.bubble.is_some(), panel_body: self.opening_panel.is_some() };
         let table_width = match page.table_plan.width {
             TableWidth::Narrow => "narrow",
             TableWidth::Medium => "medium",
@@ -108,11 +109,11 @@ impl Root {
             >
                 { self.retained_region(|| self.header()) }
                 { self.retained_region(|| {
-                    sidebar(page, &self.panels.content.narration, card, inspection, self.bubble.is_some(), self.step_list(), callbacks)
+                    sidebar(page, &self.panels.content.narration, card, inspection, omissions, self.step_list(), callbacks)
                 }) }
                 { self.retained_region(|| self.toolbar()) }
                 { self.cluster_view() }
-                if let Some((explanation, context)) = page.explanation().zip(callbacks.panel_context(page)) {
+                if let Some((explanation, context)) = page.explanation().filter(|_| !omissions.panel_body).zip(callbacks.panel_context(page)) {
                     { why::ui::diagram_view(
                         explanation,
                         &context,

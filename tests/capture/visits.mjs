@@ -1,5 +1,5 @@
 // Records what a released page stores and shares during the story, a lesson's answer, an election by hand, Play a node,
-// two questions, a comparison with a note, a log's patterns, assignments and a lecture. Also records the markup that holds
+// three questions, a comparison with a note, a log's patterns, assignments and a lecture. Also records the markup that holds
 // the link in its saved HTML files.
 // See "Recorded results" in docs/maintaining/stored-data.md.
 
@@ -100,13 +100,13 @@ async function guessDecisions(page) {
 }
 
 /**
- * Reads a hint, watches the solution, and then solves the challenge of `timing`.
+ * Reads a hint, fails once, watches the solution, and then solves the challenge of `timing`.
  * @param {Page} page
  */
 async function solveWithHelp(page) {
   await button(page, /^Problem 2/).click();
   await page.getByRole("link", { name: "Start the challenge" }).click();
-  for (const name of ["Hint", "Just show me", "Try again", "2–4 s"]) await button(page, name).click({ timeout: 60_000 });
+  for (const name of ["Hint", /^0\.2/, "Just show me", "Try again", "2–4 s"]) await button(page, name).click({ timeout: 60_000 });
   await page.getByText("You did it.").first().waitFor({ timeout: 60_000 });
   await page.getByRole("link", { name: "Back to the assignment" }).click();
 }
@@ -223,6 +223,20 @@ async function askAboutRepeatedRead(page) {
 }
 
 /**
+ * Crashes a leader that has replicated a write to one follower, asks who can become leader, and then moves on.
+ * @param {Page} page
+ */
+async function askAboutNextLeader(page) {
+  await makeMoves(page, ["Force timeout", 1, "Deliver all", "Partition", 1, 2, "Split", "Write", "Deliver all", "Crash", 1, "Heal"]);
+  await shareWithText(page, "Which servers can become leader?");
+  await page.locator(".ending select").selectOption({ label: "Who can become leader?" });
+  const link = await page.locator("#link").inputValue();
+  await page.locator(".drawer .close").click();
+  await makeMoves(page, ["Force timeout", 3, "Deliver all"]);
+  return { link, moment: await moment(page) };
+}
+
+/**
  * Replaces a leader that has crashed, compares that with KRaft, and adds a note.
  * @param {Page} page
  */
@@ -257,6 +271,7 @@ try {
     answer: await visit("?lesson=joint-consensus&chapter=4", beginAnswer),
     question: await visit("?view=simple", askAboutLostWrite),
     read: await visit("?view=simple", askAboutRepeatedRead),
+    nextLeader: await visit("?view=simple", askAboutNextLeader),
     comparison: await visit("?view=simple", compareFailover),
     patterns: await visit("?view=simple", writePattern),
     files,

@@ -13,13 +13,15 @@ use crate::app::places::lessons::model::record::{LessonStatus, StudentRecord};
 use crate::app::shell::model::message::PageMsg;
 use crate::app::stage::playback::model::player::PlaybackMsg;
 use crate::app::stage::run::model::effect::Effect;
+use crate::app::stage::run::model::view_state::Overlay;
 use crate::lesson::story::Bidder;
 use crate::lesson::walkthrough::Walkthrough;
 use crate::lesson::{Course, Stage, StudentResponse};
 use crate::raft::ReplicaId;
+use crate::report::outcomes::next_leader::NextLeaderText;
 use serde_json::{Value, json};
 
-const VERSIONS: [&str; 9] = ["1.3", "1.4", "1.5", "1.6", "1.7", "1.8", "1.9", "1.10", "2.0"];
+const VERSIONS: [&str; 10] = ["1.3", "1.4", "1.5", "1.6", "1.7", "1.8", "1.9", "1.10", "2.0", "2.1"];
 
 /// The releases from `first_version` on.
 fn since(first_version: &str) -> &'static [&'static str] {
@@ -173,7 +175,10 @@ fn a_run_of_play_a_node_continues_after_its_answers() {
 fn assignments_with_play_a_node_keep_their_answers_help_and_grades() {
     for &release in since("1.4") {
         let visits = recorded("visits", release);
-        let with_challenge = if release == "1.4" { (1, '4', vec![vec![1, 1]]) } else { (1, '5', vec![vec![1, 1, 0]]) };
+        // Since 2.1, the student has to try the challenge before its solution is shown.
+        let failure_count = since("2.1").contains(&release).into();
+        let with_challenge =
+            if release == "1.4" { (1, '4', vec![vec![1, 1]]) } else { (1, '5', vec![vec![1, 1, failure_count]]) };
         for (index, version, help) in [(0, '3', vec![]), with_challenge] {
             let lecturer = &visits["assignments"][index];
             let student = &lecturer["student"];
@@ -296,6 +301,23 @@ fn a_saved_run_keeps_its_note() {
     for version in since("2.0") {
         let sender = reloaded(&recorded("visits", version)["comparison"]);
         assert_eq!(sender.page().session().unwrap().author_note().unwrap().text, "KRaft waits for a timer.");
+    }
+}
+
+#[test]
+fn a_question_about_the_next_leader_keeps_its_moment_and_its_answer() {
+    for version in since("2.1") {
+        let question = &recorded("visits", version)["nextLeader"];
+        let mut sender = reloaded(question);
+        assert_eq!(sender.moment(), text(&question["moment"]));
+        sender.send(Effect::Show(Overlay::Share));
+        for link in [text(&question["link"]), &sender.page().sharing().unwrap().route.to_url("")] {
+            let mut student = BrowserTab::open(link);
+            student.send(SEE_WHAT_HAPPENS);
+            let (session, leaders) = (student.page().session().unwrap(), student.page().panels.why.next_leaders());
+            let answer = NextLeaderText::of(session, leaders.unwrap());
+            assert_eq!(answer.headline, "Nodes 2, 3, 4 and 5 can win, but node 1 cannot.");
+        }
     }
 }
 

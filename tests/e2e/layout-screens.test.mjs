@@ -6,7 +6,7 @@ import { button, forceTimeout, load, pass, until } from "./browser.mjs";
 import { assertLayout, isSampled } from "./layout-cases.mjs";
 import { findFaults } from "./layout.mjs";
 import { QUESTION, SCREENS, openScreen, typeQuestion } from "./screens.mjs";
-import { FIGURE_8, LINKS, RIVAL_WRITES, download, setUp } from "./visitor.mjs";
+import { FIGURE_8, LINKS, RIVAL_WRITES, download, setUp, showShare } from "./visitor.mjs";
 
 const visit = setUp();
 const DEVICES = {
@@ -38,7 +38,7 @@ test("Share fits a laptop without scrolling, for a run and a lesson in both lang
   for (const url of [RIVAL_WRITES, `?lang=zh${RIVAL_WRITES}`, "?lesson=log-repair", "?lang=zh&lesson=who-leads"]) {
     const page = await visit(t, url, DEVICES.laptop);
     await page.locator(".node").first().waitFor();
-    await page.locator(".header .share").click();
+    await showShare(page);
     assert.equal(await page.locator(".drawer").evaluate((drawer) => drawer.scrollHeight - drawer.clientHeight), 0, url);
     if (url.includes("#")) {
       // The answer to a question moves the other sections down, but never the link.
@@ -81,7 +81,7 @@ for (const [name, link] of Object.entries({ ...LINKS, rivals: RIVAL_WRITES, less
     test(`an exported slide is legible and has margins: ${label}`, async (t) => {
       const page = await visit(t, `?${query}${link}`, DEVICES.phone);
       await page.locator(".node").first().waitFor();
-      await page.locator(".header .share").click();
+      await showShare(page);
       const slide = await openSlide(page);
       await saveShot(slide, label);
       assertLayout(label, [...await findFaults(slide, { minSize: 18, inView: ["svg"] }), ...await slide.evaluate(slideFaults)]);

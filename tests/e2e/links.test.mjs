@@ -9,6 +9,7 @@ import { createServer } from "node:http";
 import { after, test } from "node:test";
 import { DEADLINE_MS, act, ask, button, elect, headline, leaders, menu, moment, names, node, open, pass, position, ready, seal, stepEvent, until } from "./browser.mjs";
 import { startSite } from "./setup.mjs";
+import { openShare } from "./visitor.mjs";
 import { Simulation } from "../../pkg/node.js";
 
 const { server, browser } = await startSite();
@@ -47,12 +48,6 @@ async function download(page, press) {
   const [file] = await Promise.all([page.waitForEvent("download"), press()]);
   return { name: file.suggestedFilename(), text: readFileSync(await file.path(), "utf8"), path: await file.path() };
 }
-/** Opens the panel with everything that can be taken away. */
-async function share(page) {
-  await button(page, "Share").click();
-  for (const row of await page.locator(".takes summary").all()) await row.click();
-}
-
 test("if a link is cut off, nothing but the error is shown, and the next good link works", async () => {
   const good = fragment(classic({ title: "Good", commands: [] }), 30);
   const it = await open(browser, `${server.address}#${good}`);
@@ -168,7 +163,7 @@ test("hostile text is text: on the page, in its title, in errors and in everythi
     assert.doesNotMatch(seen, /[\u202A-\u202E\u2066\u2067]/);
     assert.ok((await page.title()).length < 120);
     assert.equal(await page.locator("img, script:not([src])").count(), 0);
-    await share(page);
+    await openShare(page);
     const take = (name) => download(page, () => button(page, name).click());
     const svg = await take("Image (SVG)");
     assert.match(svg.name, /^[a-z0-9-]{1,60}\.svg$/);
@@ -417,7 +412,7 @@ test("files: saved, chosen, dropped and pasted; a bad one says what is wrong and
   const { page } = it;
   await elect(page);
   const seen = await moment(page);
-  await share(page);
+  await openShare(page);
   const file = await download(page, () => button(page, "Scenario").click());
   assert.equal(file.name, "raftwerk.json");
   assert.equal(new Simulation(JSON.parse(file.text)).link("").slice(1), seen);
@@ -433,7 +428,7 @@ test("files: saved, chosen, dropped and pasted; a bad one says what is wrong and
     }
   }
   const choose = async (buffer) => {
-    await share(page);
+    await openShare(page);
     const [chooser] = await Promise.all([page.waitForEvent("filechooser"), button(page, "Open a file").click()]);
     await chooser.setFiles({ name: "scenario.json", mimeType: "application/json", buffer });
   };
@@ -456,7 +451,7 @@ test("exports: events as text, JSON lines and Mermaid; the stage as SVG and PNG"
   const { page } = it;
   for (let i = 0; i < 60; i += 1) await stepEvent(page);
   const said = await page.locator(".headline").textContent();
-  await share(page);
+  await openShare(page);
   const [first, last] = [1, 60];
   await page.getByLabel("Start time").last().fill("0");
   const take = (name) => download(page, () => button(page, name).click());

@@ -10,6 +10,12 @@ export async function typeQuestion(page, text = QUESTION) {
   await page.locator("#question").fill(text);
 }
 
+/** @param {import("playwright-core").Page} page */
+async function askWhy(page) {
+  await button(page, "Why?").click();
+  await page.locator(".causes").waitFor();
+}
+
 const isPreviewBlank = (page) => page.locator(".slide-preview").evaluate((canvas) => canvas.toDataURL() === canvas.cloneNode().toDataURL());
 const select = (selector) => (page) => page.locator(selector).first().dispatchEvent("click");
 const inPanel = (name) => ({ url: RIVAL_WRITES, open: (page) => menu(page, name), inView: [".drawer h1"], keepsLogs: true });
@@ -37,7 +43,7 @@ export const SCREENS = {
   "entry card": inCard("button.entry"),
   "client card": inCard(".client"),
   "node's view": { url: `?node=3${RIVAL_WRITES}`, inView: [".node .body"] },
-  "why": { url: RIVAL_WRITES, open: (page) => button(page, "Why?").click(), inView: [".causes"] },
+  "why": { url: RIVAL_WRITES, open: askWhy, inView: [".causes"] },
   "events": inTab("Events"),
   "history": inTab("Events", "History"),
   "sequence": inTab("Sequence"),

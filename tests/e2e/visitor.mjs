@@ -54,8 +54,15 @@ export async function download(page, label) {
   return { name: file.suggestedFilename(), bytes: readFileSync(await file.path()) };
 }
 
+/** Opens Share, and waits until the panel has more than its heading. */
+export async function showShare(page) {
+  await page.locator(".header .share").click();
+  await page.locator(".share-panel > h1 ~ *").first().waitFor();
+}
+
+/** The same with every section unfolded. */
 export async function openShare(page) {
-  await button(page, "Share").click();
+  await showShare(page);
   for (const row of await page.locator(".takes summary").all()) await row.click();
 }
 

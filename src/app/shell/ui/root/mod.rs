@@ -326,7 +326,9 @@ impl Root {
         let overlay_before = self.app.page().view_state.overlay();
         let redraw = self.app.update(msg, narration_word_count);
         let overlay = self.app.page().view_state.overlay();
-        if overlay != overlay_before && matches!(overlay, Overlay::Share | Overlay::Why) {
+        // A panel that was open behind another screen returns whole.
+        let has_opened = overlay != overlay_before && !matches!(overlay_before, Overlay::Screen(_));
+        if has_opened && matches!(overlay, Overlay::Share | Overlay::Why) {
             self.opening_panel = AfterPaint::new(self.callbacks.root.reform(|()| RootMsg::PanelOpened));
         }
         self.start_browser_work();

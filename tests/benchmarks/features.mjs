@@ -101,6 +101,18 @@ const pressUntil = (locate, result) => (page) => timePress(locate(page), result)
 const menuItem = (name) => (page) => page.getByRole("menuitem", { name }).or(page.getByRole("menuitemcheckbox", { name }));
 const nothing = () => {};
 
+/** @param {string} tool A button of the toolbar, which is then applied to the leader. */
+const useOnLeader = (tool) => async (page) => {
+  await button(page, tool).click();
+  await page.locator(".node[aria-label*=leader]").click();
+};
+
+async function askWhyWithoutLeader(page) {
+  await useOnLeader("Crash")(page);
+  await button(page, "Why?").click();
+  await page.locator("[aria-busy=false] .chain").waitFor();
+}
+
 async function prepareExperiment(page, { scale }) {
   await whatIf(page, "Experiment");
   await button(page, "More options").click();
@@ -129,6 +141,8 @@ const FEATURES = {
   }),
   "page: Write": inPage(nothing, pressUntil((page) => page.locator("[data-action=write]"), ".undo")),
   "page: Why?": inPage(nothing, pressUntil((page) => page.getByText("Why?", { exact: true }), "[aria-busy=false] .chain")),
+  "page: who can become leader": inPage(askWhyWithoutLeader, pressUntil((page) => button(page, "Who can become leader?"), ".outcomes li")),
+  "page: partition": inPage(useOnLeader("Partition"), pressUntil((page) => button(page, "Split"), ".stage .partition")),
   "page: Share": inPage(nothing, pressUntil((page) => page.locator(".header .share"), "#link")),
   "page: compare with KRaft": inPage(openSetUp, pressUntil(menuItem("Compare with KRaft"), ".difference")),
   "page: repeat with PreVote": inPage(openSetUp, pressUntil(menuItem("PreVote"), ".difference")),

@@ -11,6 +11,8 @@ use std::borrow::Cow;
 use std::io::{Cursor, Read};
 
 const CHUNK_BYTES: u64 = 64 * 1024;
+/// Two files are the same log if their texts begin with this many equal bytes.
+const HEAD_BYTES: usize = 4_096;
 const GZIP_SIGNATURE: &[u8] = b"\x1f\x8b";
 
 /// The lines of one file. Memory use is bounded by the longest line.
@@ -55,8 +57,16 @@ impl<'a> Lines<'a> {
         let file = Cursor::new(first_chunk).chain(file);
         let bytes: Box<dyn Read> = if is_gzip { Box::new(MultiGzDecoder::new(file)) } else { Box::new(file) };
         // UTF-8 passes through unchecked, so that it is validated only once, line by line.
-        let source = Box::new(DecodeReaderBytesBuilder::new().utf8_passthru(true).strip_bom(true).build(bytes));
-        Ok(Self { source, buffer: Vec::new(), line_start: 0, after_carriage_return: false, bytes_read: 0 })
+        let mut source = Box::new(DecodeReaderBytesBuilder::new().utf8_passthru(true).strip_bom(true).build(bytes));
+        let mut buffer = Vec::new();
+        let bytes_read = read_chunk(&mut source, &mut buffer)?;
+        Ok(Self { source, buffer, line_start: 0, after_carriage_return: false, bytes_read })
+    }
+
+    /// The start of the text without its line ends, which identifies a log however it was saved. Call this before
+    /// [`next`](Self::next).
+    pub(crate) fn head(&self) -> Vec<u8> {
+        self.buffer.iter().copied().filter(|byte| !matches!(byte, b'\r' | b'\n')).take(HEAD_BYTES).collect()
     }
 
     /// The next line, which may end with LF, CR or both. Returns `None` at the end of the file.

@@ -103,23 +103,20 @@ impl Importer {
     /// # Errors
     /// [`ReadError::File`] if it cannot be read, or exceeds a [`Limit`].
     pub fn add(&mut self, name: &str, source: &mut dyn Read) -> Result<(), ReadError> {
-        let mut head = Vec::new();
-        source.take(FileNames::HEAD_BYTES).read_to_end(&mut head).map_err(|error| ReadError::File {
-            name: name.to_owned(),
-            problem: FileProblem::Unreadable(error.to_string()),
-        })?;
+        let lines = Lines::new(source).map_err(|problem| ReadError::File { name: name.to_owned(), problem })?;
+        let head = lines.head();
         let name = self.file_names.distinct(name, &head);
         self.import.files.push((name.clone(), self.line));
-        self.original_name = self.file_names.original(&name, head.clone());
+        self.original_name = self.file_names.original(&name, head);
         self.splitter.start_file(&self.original_name);
         self.problem_reports.start_file(self.line);
         self.start_run();
-        self.add_lines(&mut head.as_slice().chain(source)).map_err(|problem| ReadError::File { name, problem })?;
+        self.add_lines(lines).map_err(|problem| ReadError::File { name, problem })?;
         if self.splitter.has_too_many_nodes { Err(ReadError::TooManyNodes) } else { Ok(()) }
     }
 
-    fn add_lines(&mut self, source: &mut dyn Read) -> Result<(), FileProblem> {
-        let (mut lines, first_line_number) = (Lines::new(source)?, self.line + 1);
+    fn add_lines(&mut self, mut lines: Lines<'_>) -> Result<(), FileProblem> {
+        let first_line_number = self.line + 1;
         // The unwrapper removes a log collector's envelope, such as Docker's JSON. One record may span several lines;
         // `record_start` then holds the number of the first.
         let (mut unwrapper, mut record_start) = (Unwrapper::new(!self.has_patterns), None);

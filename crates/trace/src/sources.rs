@@ -27,16 +27,13 @@ pub(crate) fn source_key<'a>(origin: &'a str, file: &'a str) -> &'a str {
 /// another name.
 #[derive(Debug, Default)]
 pub(crate) struct FileNames {
-    /// The first bytes of each different file that was added under a name.
+    /// The [head](crate::decode::Lines::head) of each different file that was added under a name.
     heads_by_name: BTreeMap<String, Vec<Vec<u8>>>,
-    /// The first file that began with these bytes.
+    /// The first file that had each head.
     names_by_head: BTreeMap<Vec<u8>, String>,
 }
 
 impl FileNames {
-    /// Two files are the same log if they begin with this many equal bytes.
-    pub(crate) const HEAD_BYTES: u64 = 4_096;
-
     /// The name, with a number if a different file has it. After the extension, the number would mark a rotated file.
     pub(crate) fn distinct(&mut self, name: &str, head: &[u8]) -> String {
         let heads = self.heads_by_name.entry(name.to_owned()).or_default();

@@ -10,7 +10,7 @@ const LOG: &str = "ELEIÇÃO leads 1\r\n节点 leads 2\r\n";
 const LEADERS: [&str; 2] = ["1 ELEIÇÃO", "2 节点"];
 const TWO_LEADERS: &str = "a became leader at term 2\nb became leader at term 2\n";
 
-fn gzip(bytes: &[u8]) -> Vec<u8> {
+pub(super) fn gzip(bytes: &[u8]) -> Vec<u8> {
     let mut encoder = flate2::write::GzEncoder::new(Vec::new(), flate2::Compression::fast());
     encoder.write_all(bytes).and_then(|()| encoder.finish()).expect("in memory")
 }
@@ -20,7 +20,7 @@ fn utf16(text: &str, to_bytes: fn(u16) -> [u8; 2]) -> Vec<u8> {
 }
 
 /// A text in each encoding that a byte order mark can declare.
-fn with_marks(text: &str) -> [Vec<u8>; 3] {
+pub(super) fn with_marks(text: &str) -> [Vec<u8>; 3] {
     let text = format!("\u{feff}{text}");
     [utf16(&text, u16::to_le_bytes), utf16(&text, u16::to_be_bytes), text.into_bytes()]
 }

@@ -1,5 +1,6 @@
 //! What must stay the same when the logs of a real cluster are added to, renamed, reordered, joined or cut.
 
+use crate::trace::encodings::{gzip, with_marks};
 use crate::trace::files::{
     Files, assert_no_failures, cluster, import, line_ms, ms_of_day, recordings, subsets, try_import,
 };
@@ -145,6 +146,22 @@ fn a_copy_of_a_file_does_not_change_the_findings_whatever_its_name() {
             difference(&format!("copied to {prefix:?}"), &expected, try_import(&with_copies, ""))
         };
         ["", "copy of ", "backup/"].into_iter().filter_map(check_copies).collect()
+    });
+}
+
+#[test]
+fn a_copy_does_not_change_the_findings_however_it_was_saved() {
+    check_recordings(|files| {
+        let expected = findings(&import(files));
+        let (name, log) = &files[0];
+        let [utf16, ..] = with_marks(log);
+        let copies = [("gzip", gzip(log.as_bytes())), ("UTF-16", utf16), ("CRLF", log.replace('\n', "\r\n").into())];
+        let check_copy = |(form, copy): &(&str, Vec<u8>), copy_name: &str| {
+            let originals = files.iter().map(|(name, log)| (name.as_str(), log.as_bytes()));
+            let with_copy: Vec<_> = originals.chain([(copy_name, copy.as_slice())]).collect();
+            difference(&format!("{form} as {copy_name}"), &expected, try_import(&with_copy, ""))
+        };
+        copies.iter().flat_map(|copy| [check_copy(copy, name), check_copy(copy, "backup")]).flatten().collect()
     });
 }
 

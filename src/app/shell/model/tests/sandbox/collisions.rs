@@ -225,16 +225,20 @@ fn a_wall_is_straight_where_the_nodes_leave_room() {
     }
 }
 
+fn small_clusters_on_each_screen() -> impl Iterator<Item = (&'static str, StageArea, u8)> {
+    SCREENS.into_iter().flat_map(|(screen, width, height, rem)| {
+        [3, 5].map(|node_count| (screen, StageArea { width, height, rem, has_client: true }, node_count))
+    })
+}
+
 #[test]
 fn a_message_that_the_partition_stops_has_its_cross_on_the_wall() {
-    for ((screen, width, height, rem), node_count) in
-        SCREENS.into_iter().flat_map(|screen| [3, 5].map(|count| (screen, count)))
-    {
+    for (screen, area, node_count) in small_clusters_on_each_screen() {
         let mut sandbox = Sandbox::unstarted(Family::Classic, node_count);
         sandbox.click("Partition, 1, Split, Force timeout, 1");
         let page = &sandbox.visit.page;
         let scene = page.scene.as_ref().unwrap();
-        let layout = SceneLayout::new(scene, &StageArea { width, height, rem, has_client: true }, &[]);
+        let layout = SceneLayout::new(scene, &area, &[]);
         let details = message_details(page, None);
         let arrows = Arrows::new(scene, &layout, &details, sandbox.session().playhead_us(), &Arrows::default());
         let wall = layout.visible_cuts();
@@ -261,12 +265,10 @@ fn a_vote_that_a_callout_states_has_no_label() {
 
 #[test]
 fn a_client_that_is_cut_off_with_the_leader_keeps_its_receipt_except_on_a_phone() {
-    for ((screen, width, height, rem), node_count) in
-        SCREENS.into_iter().flat_map(|screen| [3, 5].map(|count| (screen, count)))
-    {
+    for (screen, area, node_count) in small_clusters_on_each_screen() {
         let mut sandbox = Sandbox::of_size(Family::Classic, node_count);
         sandbox.click("Partition, 1, Split, Write");
-        let parts = sandbox.parts(&StageArea { width, height, rem, has_client: true });
+        let parts = sandbox.parts(&area);
         let has_receipt = parts.iter().any(|part| part.kind == "receipt" && !part.shapes.is_empty());
         assert!(has_receipt || screen.starts_with("phone"), "{node_count} nodes, {screen}");
     }

@@ -8,6 +8,7 @@ pub mod clipboard;
 pub mod controls;
 pub mod dropdown;
 pub mod form;
+pub mod intersections;
 pub mod languages;
 pub mod local_link;
 pub mod manual;

@@ -6,11 +6,11 @@ use super::view::list::ListedStep;
 use crate::app::common::ui::browser;
 use crate::app::common::ui::button::{Button, ButtonKind};
 use crate::app::common::ui::controls::{click_handler, use_effect_before_paint};
+use crate::app::common::ui::intersections::Intersections;
 use crate::app::stage::playback::model::player::PlaybackMsg;
 use crate::label;
 use std::rc::Rc;
-use wasm_bindgen::prelude::*;
-use web_sys::{Element, IntersectionObserver, IntersectionObserverEntry, IntersectionObserverInit};
+use web_sys::{Element, IntersectionObserverInit};
 use yew::prelude::*;
 
 /// A row counts as whole if this much of it is in view, which allows for rounding.
@@ -47,38 +47,17 @@ fn show_current_step(list: &Element) {
     }
 }
 
-/// Marks the rows that an edge of the list would cut, until it is dropped. Rows differ in height, and the text above the
-/// list changes its height, so the styles cannot make it end between two rows.
-struct CutRowMarker {
-    observer: IntersectionObserver,
-    _callback: Closure<dyn Fn(js_sys::Array)>,
-}
-
-impl CutRowMarker {
-    fn new(list: &Element) -> Option<Self> {
-        let callback = Closure::<dyn Fn(js_sys::Array)>::new(|entries: js_sys::Array| {
-            for entry in entries.iter().map(JsCast::unchecked_into::<IntersectionObserverEntry>) {
-                let is_cut = entry.intersection_ratio() < WHOLE_ROW_SHARE;
-                let _ = entry.target().toggle_attribute_with_force("data-cut", is_cut);
-            }
-        });
-        let options = IntersectionObserverInit::new();
-        options.set_root(Some(list));
-        options.set_threshold(&WHOLE_ROW_SHARE.into());
-        let observer = IntersectionObserver::new_with_options(callback.as_ref().unchecked_ref(), &options).ok()?;
-        for row in std::iter::successors(list.first_element_child(), Element::next_element_sibling) {
-            observer.observe(&row);
-        }
-        Some(Self { observer, _callback: callback })
-    }
-}
-
-impl Drop for CutRowMarker {
-    fn drop(&mut self) {
-        // Reports that are already queued would otherwise reach the dropped callback.
-        self.observer.take_records();
-        self.observer.disconnect();
-    }
+/// Marks the rows that an edge of the list would cut, until the result is dropped. Rows differ in height, and the text
+/// above the list changes its height, so the styles cannot make it end between two rows.
+fn mark_cut_rows(list: &Element) -> Option<Intersections> {
+    let options = IntersectionObserverInit::new();
+    options.set_root(Some(list));
+    options.set_threshold(&WHOLE_ROW_SHARE.into());
+    let rows = std::iter::successors(list.first_element_child(), Element::next_element_sibling);
+    Intersections::observe(rows, &options, |entry| {
+        let is_cut = entry.intersection_ratio() < WHOLE_ROW_SHARE;
+        let _ = entry.target().toggle_attribute_with_force("data-cut", is_cut);
+    })
 }
 
 #[component]
@@ -90,7 +69,7 @@ pub fn StepList(StepListProps { steps, current, fault_positions, on_time }: &Ste
         move || list_ref.cast::<Element>().iter().for_each(show_current_step)
     });
     use_effect_with((list_ref.clone(), steps.clone()), |(list_ref, _)| {
-        let marker = list_ref.cast::<Element>().and_then(|list| CutRowMarker::new(&list));
+        let marker = list_ref.cast::<Element>().and_then(|list| mark_cut_rows(&list));
         move || drop(marker)
     });
     if steps.is_empty() {

@@ -19,6 +19,7 @@ use super::sizes::Sizes;
 use super::slide::SlideView;
 use crate::app::common::ui::bridge::Bridge;
 use crate::app::common::ui::browser::{self, Browser};
+use crate::app::common::ui::intersections::Intersections;
 use crate::app::common::ui::retry::offer_retry;
 use crate::app::common::ui::sentence::SentenceMsg;
 use crate::app::panels::protocol_view::model::contents::Contents;
@@ -50,7 +51,7 @@ use gloo_events::EventListener;
 use gloo_render::AnimationFrame;
 use gloo_timers::callback::Timeout;
 use gloo_utils::document;
-use paint::AfterPaint;
+use paint::after_paint;
 use std::rc::Rc;
 use throttle::Throttled;
 use wasm_bindgen_futures::spawn_local;
@@ -160,7 +161,7 @@ pub struct Root {
     /// `None` once it is over, and in an embed, because a host page may have many of those.
     rehearsal: Option<Rehearsal>,
     /// Set from the press on *Share* or *Why?* until the panel has been painted. Its larger parts are left out meanwhile.
-    opening_panel: Option<AfterPaint>,
+    opening_panel: Option<Intersections>,
     /// Asks for confirmation before the tab closes, while there is work that could not be stored.
     leave_guard: Option<EventListener>,
     _listeners: Vec<EventListener>,
@@ -329,7 +330,7 @@ impl Root {
         // A panel that was open behind another screen returns whole.
         let has_opened = overlay != overlay_before && !matches!(overlay_before, Overlay::Screen(_));
         if has_opened && matches!(overlay, Overlay::Share | Overlay::Why) {
-            self.opening_panel = AfterPaint::new(self.callbacks.root.reform(|()| RootMsg::PanelOpened));
+            self.opening_panel = after_paint(self.callbacks.root.reform(|()| RootMsg::PanelOpened));
         }
         self.start_browser_work();
         if redraw == Redraw::All {

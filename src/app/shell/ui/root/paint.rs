@@ -1,34 +1,17 @@
-//! [`AfterPaint`], which puts off work until the user has seen the response to a press.
+//! [`after_paint`], which puts off work until the user has seen the response to a press.
 
-use wasm_bindgen::prelude::*;
-use web_sys::IntersectionObserver;
+use crate::app::common::ui::intersections::Intersections;
+use web_sys::IntersectionObserverInit;
 use yew::Callback;
 
-/// Calls back after the browser's next paint, unless it is dropped before.
+/// Calls back after the browser's next paint, unless the result is dropped before.
 ///
 /// A new observer gives its first report in a task that follows the next frame. A timer could fire before that frame, and
 /// an animation frame's callback would delay it.
-pub struct AfterPaint {
-    observer: IntersectionObserver,
-    _callback: Closure<dyn Fn()>,
-}
-
-impl AfterPaint {
-    pub fn new(on_painted: Callback<()>) -> Option<Self> {
-        // The receiver may drop this value, which must not happen while its closure runs.
-        let callback = Closure::<dyn Fn()>::new(move || {
-            let on_painted = on_painted.clone();
-            wasm_bindgen_futures::spawn_local(async move { on_painted.emit(()) });
-        });
-        let observer = IntersectionObserver::new(callback.as_ref().unchecked_ref()).ok()?;
-        observer.observe(&gloo_utils::document_element());
-        Some(Self { observer, _callback: callback })
-    }
-}
-
-impl Drop for AfterPaint {
-    fn drop(&mut self) {
-        self.observer.take_records();
-        self.observer.disconnect();
-    }
+pub fn after_paint(on_painted: Callback<()>) -> Option<Intersections> {
+    Intersections::observe([gloo_utils::document_element()], &IntersectionObserverInit::new(), move |_| {
+        // The receiver may drop the observer, which must not happen while this closure runs.
+        let on_painted = on_painted.clone();
+        wasm_bindgen_futures::spawn_local(async move { on_painted.emit(()) });
+    })
 }

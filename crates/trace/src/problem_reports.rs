@@ -78,7 +78,7 @@ fn product_name(line: &str) -> Option<&'static str> {
 
 /// A provisional name for the node that wrote a line: its prefix, or else its file.
 fn source<'a>(file: &'a str, line: &'a str) -> &'a str {
-    let name = file.rsplit(['/', '\\']).next().map(|name| name.split_once(".log").map_or(name, |(stem, _)| stem));
+    let name = sources::source_key("", file).rsplit(['/', '\\']).next();
     [origin(line), name.unwrap_or_default()]
         .into_iter()
         .find(|name| !name.is_empty())

@@ -18,9 +18,16 @@ pub(crate) struct Sources {
 /// line's prefix, and is empty if it has none.
 pub(crate) fn source_key<'a>(origin: &'a str, file: &'a str) -> &'a str {
     let origin_or_file = if origin.is_empty() { file } else { origin };
-    // In a host name such as `eu.logistics`, `.log` is not an extension.
-    let is_extension = |(_, suffix): &(&str, &str)| !suffix.starts_with(char::is_alphabetic);
-    origin_or_file.rsplit_once(".log").filter(is_extension).map_or(origin_or_file, |(stem, _)| stem)
+    // `.log` is no extension in a host name such as `eu.logistics`, or in a folder such as `raft.log.d/`.
+    let is_extension = |&dot: &usize| {
+        origin_or_file[dot..].split_at_checked(".log".len()).is_some_and(|(extension, suffix)| {
+            extension.eq_ignore_ascii_case(".log")
+                && !suffix.starts_with(char::is_alphabetic)
+                && !suffix.contains(['/', '\\'])
+        })
+    };
+    let mut dots = origin_or_file.rmatch_indices('.').map(|(dot, _)| dot);
+    dots.find(is_extension).map_or(origin_or_file, |dot| &origin_or_file[..dot])
 }
 
 /// Keeps apart files that have the same name, as the logs of several servers often do, and recognises a copy that has

@@ -141,7 +141,7 @@ fn an_export_may_list_the_newest_line_first() {
 #[test]
 fn a_server_that_logs_no_address_is_named_by_what_distinguishes_its_source() {
     assert_eq!(text(case("stern.log")).nodes(), ["vault-1", "vault-2", "vault-3"]);
-    for path in ["/var/log/NODE.log", "logs\\NODE\\vault.log.1"] {
+    for path in ["/var/log/NODE.log", "logs\\NODE\\vault.log.1", "NODE.LOG", "vault.log.d/NODE"] {
         let files = cluster("vault-json").into_iter().map(|(file, text)| (path.replace("NODE", &file[..2]), text));
         assert_eq!(import(&files.collect::<Vec<_>>()).nodes(), ["n1", "n2", "n3"], "{path}");
     }

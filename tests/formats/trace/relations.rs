@@ -129,6 +129,7 @@ fn the_order_and_the_names_of_the_files_do_not_change_the_findings() {
             ("reversed", files.iter().rev().cloned().collect()),
             ("names in reverse order", renamed(|index| format!("server-{}.txt", 9 - index))),
             ("one folder each", renamed(|index| format!("host{index}/raft.log"))),
+            ("in a folder named like a log", renamed(|index| format!("raft.log.d/{index}.txt"))),
             ("the same name", renamed(|_| "raft.log".into())),
         ];
         let expected = findings(&import(files));

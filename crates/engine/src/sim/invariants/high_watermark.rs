@@ -13,8 +13,8 @@ use crate::raft::{RoleKind, Status, Voters};
 pub(super) struct HighWatermark {
     /// The greatest high watermark that any leader has reached so far.
     highest: u64,
-    /// The configuration under which `highest` was committed.
-    voters: Voters,
+    /// The configuration under which `highest` was committed is one of these two. They are usually equal.
+    possible_voters: [Voters; 2],
     /// The epoch (term) of the last leader that was checked. Leaders of older epochs are ignored.
     leader_epoch: u32,
     /// That leader's configuration at its last check.
@@ -54,31 +54,28 @@ impl HighWatermark {
         if committed < self.highest {
             violations.push(changed.violation(Property::LeaderHighWatermark, Some(committed)));
         } else if committed > self.highest {
-            (self.highest, self.voters) = (committed, changed.voters);
-            // A leader can commit an entry and then append a new configuration, both between two checks. The entry was
-            // then committed under the previous configuration.
+            // A leader can commit an entry and append a new configuration between two checks, in either order.
             let has_appended =
                 changed.before.role == RoleKind::Leader && changed.before.end_offset < changed.status.end_offset;
-            if has_appended && !self.is_on_majority(changed) {
-                self.voters = last_voters;
-            }
+            self.possible_voters = [changed.voters, if has_appended { last_voters } else { changed.voters }];
+            self.highest = committed;
             self.check_majority(changed, violations);
         }
     }
 
-    /// Whether a quorum of `self.voters` have logs that reach `self.highest`. Only the lengths are compared, because
-    /// other checks compare the entries.
-    fn is_on_majority(&self, changed: &ChangedReplica<'_>) -> bool {
+    /// Whether a quorum of `voters` have logs that reach `self.highest`. Only the lengths are compared, because other
+    /// checks compare the entries.
+    fn is_on_majority(&self, voters: Voters, changed: &ChangedReplica<'_>) -> bool {
         let reaches_highest = |status: &Status| status.end_offset >= self.highest;
-        let holders = self.voters.all().iter().filter(|id| {
+        let holders = voters.all().iter().filter(|id| {
             let status = if *id == changed.replica { &changed.status } else { &changed.statuses[id.index()] };
             reaches_highest(status)
         });
-        self.voters.is_majority(holders.collect())
+        voters.is_majority(holders.collect())
     }
 
     fn check_majority(&self, changed: &ChangedReplica<'_>, violations: &mut Vec<Violation>) {
-        if !self.is_on_majority(changed) {
+        if !self.possible_voters.iter().any(|&voters| self.is_on_majority(voters, changed)) {
             violations.push(changed.violation(Property::HighWatermarkOnMajority, Some(self.highest)));
         }
     }

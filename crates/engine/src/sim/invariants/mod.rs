@@ -188,12 +188,18 @@ mod tests {
         checker: InvariantChecker,
         statuses: Vec<Status>,
         logs: Vec<Log>,
+        voters: ReplicaSet,
     }
 
     impl Run {
         fn new() -> Self {
             let empty = status(RoleKind::Follower, 0, None);
-            Self { checker: InvariantChecker::new(3), statuses: vec![empty; 3], logs: vec![Log::default(); 3] }
+            Self {
+                checker: InvariantChecker::new(3),
+                statuses: vec![empty; 3],
+                logs: vec![Log::default(); 3],
+                voters: ReplicaSet::first(3),
+            }
         }
 
         /// Gives a replica a new status and log, and returns the newly violated properties.
@@ -208,7 +214,7 @@ mod tests {
                 status: now,
                 log,
                 uncompacted_log: log,
-                voters: Voters::new(ReplicaSet::first(3)),
+                voters: Voters::new(self.voters),
                 statuses: &self.statuses,
                 logs: &|id| logs.get(id.index()),
                 step: 1,
@@ -275,6 +281,21 @@ mod tests {
         // A voter that was part of the majority loses its log.
         let empty = Log::default();
         assert_eq!(run.check(0, status(RoleKind::Follower, 2, None), &empty), [Property::HighWatermarkOnMajority]);
+    }
+
+    #[test]
+    fn an_entry_that_is_committed_just_before_a_membership_change_needs_only_the_old_quorum() {
+        let (stale, committed) = (log(&[(1, 1)]), log(&[(2, 2)]));
+        let follows = status(RoleKind::Follower, 2, None);
+        let mut run = Run::new();
+        run.check(2, follows, &stale);
+        run.check(0, status(RoleKind::Leader, 2, None), &committed);
+        run.check(1, follows, &committed);
+        // In one step, the leader commits the entry and removes the follower that has it.
+        run.voters = run.voters.without(ReplicaSet::only(ReplicaId(1)));
+        assert!(run.check(0, status(RoleKind::Leader, 2, Some(1)), &log(&[(2, 2), (2, 3)])).is_empty());
+        assert!(run.check(2, follows, &Log::default()).is_empty(), "the other follower deletes a stale entry");
+        assert_eq!(run.check(1, follows, &Log::default()), [Property::HighWatermarkOnMajority]);
     }
 
     #[test]

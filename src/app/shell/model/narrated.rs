@@ -26,8 +26,11 @@ fn find_narrated_messages(page: &Page, beat: &Beat) -> Option<NarratedMessages> 
         journey.start.visit(&mut run);
         let source = source_in(page, RunContext { session: Some(&run), ..page.context() });
         let flight = source.scene(Side::Main)?.flights.into_iter().find(|flight| flight.id() == journey.id())?;
+        let field_texts: Vec<_> = message.fields.iter().filter_map(|&field| field_text(field, &flight, &run)).collect();
         if narrated.messages.is_empty() {
-            narrated.field_texts.extend(message.fields.iter().filter_map(|&field| field_text(field, &flight, &run)));
+            narrated.field_texts = field_texts;
+        } else if field_texts == narrated.field_texts {
+            narrated.with_equal_fields.push(journey.id());
         }
         narrated.entries.extend(source.carried_entries().remove_entry(&journey.id()));
         narrated.messages.push((journey, Rc::unwrap_or_clone(flight)));

@@ -5,6 +5,7 @@ use super::carried_entries::CarriedEntriesByMessage;
 use super::messages::Flight;
 use super::scene::Scene;
 use crate::lesson::journey::Journey;
+use crate::report::rpc::MessageId;
 use std::rc::Rc;
 
 /// How long the arrow of such a message takes to grow to the middle of its link.
@@ -28,6 +29,8 @@ pub struct NarratedMessages {
     pub entries: CarriedEntriesByMessage,
     /// The fields that the label spells out.
     pub field_texts: Vec<String>,
+    /// The other messages that have the same values in those fields.
+    pub with_equal_fields: Vec<MessageId>,
 }
 
 impl NarratedMessages {

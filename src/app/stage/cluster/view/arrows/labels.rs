@@ -168,11 +168,10 @@ impl Labeller<'_> {
         let Some((journey, _)) = narrated.messages.first() else { return };
         let Some(first) = self.arrows.iter().find(|arrow| arrow.flight.id() == journey.id()) else { return };
         let text = LabelText::for_lesson(&first.flight, scene);
-        // The values of the fields are those of the first message, and one to a crashed node would distract.
+        // A label on a message to a crashed node would distract.
         let is_alike = |arrow: &Arrow| {
             arrow.key() == first.key()
-                || arrow.emphasis == Emphasis::Named
-                    && narrated.field_texts.is_empty()
+                || narrated.with_equal_fields.contains(&arrow.flight.id())
                     && scene.nodes.iter().any(|node| node.id == arrow.flight.to && node.role.is_some())
                     && LabelText::for_lesson(&arrow.flight, scene) == text
         };

@@ -145,7 +145,8 @@ for (const lang of ["en", "zh"]) {
           await check(page, label, viewport, [...controls, ...(asks ? [".question h1"] : []), ...(asks?.choices ? [".choices button"] : []), ...selectors(words, false)]);
         }
         for (const hint of isChallenge ? [1, 2] : []) {
-          await page.locator(".lesson .do button").first().click();
+          // A real click would first scroll to the button, which would count as moving the nodes.
+          await page.locator(".lesson .do button").first().dispatchEvent("click");
           for (const viewport of currentFirst(page, [LAPTOP, PHONE])) await check(page, `${label} hint ${hint}`, viewport, [...controls, ".premise", ".question h1"]);
         }
         if (asks) {

@@ -129,6 +129,15 @@ fn a_link_and_a_reload_give_the_same_moment_panel_and_picture() {
             sender.reload();
             assert_screen(&mut sender, &expected, &format!("seed {seed}: the sender's reload"));
         }
+        // *Why?* would hide the second run of a comparison, so *Share* leaves it out.
+        let expected = match sender.page().why_parameter().filter(|_| sender.page().compared_run.is_some()) {
+            Some(question) => {
+                let mut without_why = BrowserTab::open(&address.replace(&format!("why={question}"), ""));
+                without_why.play(PageMsg::Tick(0.0));
+                screen(&without_why)
+            }
+            None => expected,
+        };
         for note in ["", "Look at this."] {
             let link = share(&mut sender, note);
             let mut recipient = BrowserTab::open(&link);

@@ -181,11 +181,23 @@ fn redo_reverses_undo(step: &Step<'_>) -> Verdict {
     require_equal(&session.save_branches(), &copy.session().save_branches())
 }
 
+/// Whether the note is still at the moment of `earlier`, with the same answer. *Add node* changes the hash of every state.
+fn keeps_note_moment(session: &Session, earlier: NoteAnchor) -> bool {
+    let place = |anchor: NoteAnchor| (anchor.branch, anchor.position, anchor.tasks, anchor.playhead_us, anchor.answer);
+    session.note_anchor().map(place) == Some(place(earlier)) && session.at_note().is_some()
+}
+
 fn undoing_a_move_gives_the_picture_before_it(step: &Step<'_>) -> Verdict {
     let is_move = step.group.has_moves && step.keeps_run() && step.before.work != step.after.work;
     let Some(copy) = step.undone().filter(|_| is_move && step.before.shown.is_some()) else { return Ok(()) };
     require_equal(&step.before.picture, &Some(Picture::of(copy.session())))?;
-    require_equal(&step.before.work, &Some(Work::of(copy.session())))
+    let mut work = Work::of(copy.session());
+    if let Some(anchor) = step.before.work.as_ref().and_then(|work| work.note_anchor)
+        && keeps_note_moment(copy.session(), anchor)
+    {
+        work.note_anchor = Some(anchor);
+    }
+    require_equal(&step.before.work, &Some(work))
 }
 
 fn the_first_download_has_every_branch(step: &Step<'_>) -> Verdict {
@@ -321,7 +333,7 @@ fn a_note_appears_only_at_its_moment(step: &Step<'_>) -> Verdict {
         require(anchor.branch == session.branch() && places.contains(&Some(anchor.position)), || {
             format!("{anchor:?}")
         })?;
-    } else if let Some(earlier_anchor) = earlier_anchor {
+    } else if let Some(earlier_anchor) = earlier_anchor.filter(|&earlier| !keeps_note_moment(session, earlier)) {
         require_equal(&without_answer(earlier_anchor), &without_answer(anchor))?;
     }
     // The address can lag behind, and is checked whenever it shows the present.

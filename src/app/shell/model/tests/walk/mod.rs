@@ -146,6 +146,17 @@ fn no_sequence_of_presses_breaks_a_promise() {
 }
 
 #[test]
+fn a_note_keeps_its_moment_when_adding_a_node_is_undone() {
+    assert_holds(&[
+        ("note", "Show(Share)"),
+        ("share", r#"SetNote(AuthorNote { text: "Note for Classic 7?", hiding_choice: Some(false) })"#),
+        ("elect", "Playback(Until(Next(Election)))"),
+        ("watch", "Watch(2)"),
+        ("add node", "Toolbar(AddNode)"),
+    ]);
+}
+
+#[test]
 fn a_late_reload_recognises_an_address_with_several_parameters() {
     assert_holds(&[
         ("playback", "Playback(Step { is_event: false })"),

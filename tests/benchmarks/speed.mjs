@@ -84,22 +84,27 @@ function summarise([own, other]) {
 }
 
 console.log(`Million checked events per CPU second, 5 nodes, median of ${VISITS * ROUNDS} runs of ${EVENTS} events:`);
-for (const [name, load] of Object.entries(subjects)) {
-  const cases = ["classic", "kraft"].flatMap((protocol) => [0, 20].map((writes) => ({
+const measurements = Object.entries(subjects).map(([name, load]) => ({
+  load,
+  cases: ["classic", "kraft"].flatMap((protocol) => [0, 20].map((writes) => ({
     title: `${name}, ${protocol}, ${writes} writes/s`,
     scenario: workload(protocol, writes),
     rates: checkouts.map(() => []),
-  })));
-  const loadOrder = [...checkouts.keys()];
-  for (let visit = 0; visit < VISITS; visit += 1) {
+  }))),
+}));
+const loadOrder = [...checkouts.keys()];
+for (let visit = 0; visit < VISITS; visit += 1) {
+  loadOrder.reverse();
+  // The page and the package take turns, because a machine's speed can halve within minutes.
+  for (const { load, cases } of measurements) {
     const builds = [];
-    for (const index of loadOrder.reverse()) builds[index] = await load(checkouts[index]);
+    for (const index of loadOrder) builds[index] = await load(checkouts[index]);
     for (const measuredCase of cases) await takeTurns(builds, measuredCase);
     for (const { page, server } of builds) {
       await page.context().close();
       await server.close();
     }
   }
-  for (const { title, rates } of cases) console.log(`  ${title}: ${summarise(rates)}`);
 }
+for (const { title, rates } of measurements.flatMap(({ cases }) => cases)) console.log(`  ${title}: ${summarise(rates)}`);
 await browser.close();

@@ -233,6 +233,20 @@ recap-pending = { $writes } on { $nodes }
 recap-pending-list = { $first }; { $next }
 answer-results = What happened since the question
 answer-more-results = … and { $count } more results
+answer-earlier-moves = … { $count ->
+        [one] 1 earlier move
+       *[other] { $count } earlier moves
+    }
+answer-earlier-events = … { $count ->
+        [one] 1 earlier event
+       *[other] { $count } earlier events
+    }
+answer-by-author = The author’s answer
+recap-earlier-steps = … { $count } earlier steps
+recap-more-entries = … and { $count } more { $count ->
+        [one] { $entry_word }
+       *[other] { $entries_word }
+    }
 
 ## The reasons below a headline
 

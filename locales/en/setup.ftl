@@ -162,6 +162,7 @@ forecast-show = Show me
 forecast-playing = Pause the run to see this analysis.
 forecast-hidden = Answer the question to see this analysis.
 failure-ignored-parameters = This part of the link has no effect: { $detail }
+failure-comparison-damaged = This link is incomplete or damaged, so it opens without its comparison. Check that you copied the entire link.
 failure-no-demonstration = No example run was found. Check for lossy links and scheduled faults.
 branch-election = { $node } starts an election
 branch-overwrite = { $node } overwrites entries

@@ -430,6 +430,9 @@ outcome-nobody-can-win = No node can win now.
 outcome-nobody-found = The search found no node that can win.
 outcome-other-timing = with other timing
 next-leader-question = Who can become leader?
+next-leader-log = last { $term }, length { $length }
+next-leader-empty-log = empty log
+next-leader-row = ({ $log }) · { $reason }
 next-leader-headline = { $winners } can win, but { $others } cannot.
 next-leader-votes = It can get the { $count ->
         [one] vote
@@ -479,6 +482,7 @@ outcome-sampled = This happened in a random run.
 outcome-down = A node that is down cannot start an election.
 outcome-paused = A paused node cannot count votes.
 outcome-not-a-voter = Only a voter can be a candidate.
+outcome-shutting-down = A node that is shutting down starts no election.
 outcome-voted = The vote has already gone to { $node }.
 outcome-past-term = The next election would be for a later { $term_word }.
 outcome-too-few = Without { $nodes }, at most { $left } { $left ->

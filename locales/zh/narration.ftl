@@ -142,6 +142,14 @@ recap-pending = { $writes } 存于{ $nodes }
 recap-pending-list = { $first }；{ $next }
 answer-results = 提问之后发生的事
 answer-more-results = ……还有 { $count } 个结果
+answer-earlier-moves = ……之前还有 { $count } 次操作
+answer-earlier-events = ……之前还有 { $count } 个事件
+answer-by-author = 出题人的答案
+recap-earlier-steps = ……之前还有 { $count } 步
+recap-more-entries = ……还有 { $count } 个{ $count ->
+        [1] { $entry_word }
+       *[other] { $entries_word }
+    }
 
 ## The reasons below a headline
 

@@ -152,6 +152,7 @@ forecast-show = 演示
 forecast-playing = 暂停模拟即可查看此分析。
 forecast-hidden = 回答问题后即可查看此分析。
 failure-ignored-parameters = 链接中的这一部分无效：{ $detail }
+failure-comparison-damaged = 链接不完整或已损坏，所以打开时不含对比。请检查是否复制了完整的链接。
 failure-no-demonstration = 没有找到可供演示的模拟。请检查链路是否丢包，或是否预设了故障。
 branch-election = { $node } 发起选举
 branch-overwrite = { $node } 覆盖条目

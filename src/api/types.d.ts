@@ -196,6 +196,7 @@ export interface Outcomes {
    * The nodes for which no way to win this election was found, each with a `code`:
    *
    * - `down`, `paused`, `not_a_voter`: It is down, is paused, or is not a voting member of the cluster.
+   * - `shutting_down`: It has begun a graceful shutdown.
    * - `voted`: It has voted for another node in the election's term.
    * - `past_term`: It can no longer become a candidate in the election's term, for example because it is already a
    *   follower in that term. Its next election would be for a later term.

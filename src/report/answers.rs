@@ -10,10 +10,10 @@ use crate::explain::pause::{pause_denies_quorum, paused_nodes, paused_voters, re
 use crate::explain::slow_work::{Slowness, slowness};
 use crate::explain::{
     Prospect, Question, QuestionAnswer, Reason, acknowledged, commit_status, commits_older_by_count, deposing_voters,
-    has_active_leader, holders, is_superseded, is_timer_cancelled, prospect, reason, suppressing_leader,
-    unaware_voters, wiped_voters,
+    has_active_leader, holders, is_shutting_down, is_superseded, is_timer_cancelled, prospect, reason,
+    suppressing_leader, unaware_voters, wiped_voters,
 };
-use crate::raft::{Entry, ReplicaId, ReplicaSet, RoleKind, TimerKind, Voters};
+use crate::raft::{Entry, ReplicaId, ReplicaSet, RoleKind, Voters};
 use crate::sim::{Sim, WorkKind};
 use crate::text::{Phrases, Sentence};
 use crate::tr;
@@ -55,9 +55,6 @@ impl<'a> Answerer<'a> {
     pub(crate) fn candidacy(&self, id: ReplicaId) -> Candidacy {
         let (sim, terminology) = (self.sim, self.phrases.terminology());
         let Prospect { because: answer, votes, votes_after_timeout, .. } = prospect(sim, self.now_us, id);
-        let is_shutting_down = || {
-            sim.timers(id).is_some_and(|(timers, _)| timers.armed().any(|(timer, _)| timer.kind == TimerKind::Shutdown))
-        };
         let term = sim.status(id).map_or(0, |status| status.epoch);
         // An *unaware* voter has been added to the cluster, but its own log does not say so yet.
         let (is_stale_leader, unaware_nodes) =
@@ -105,7 +102,7 @@ impl<'a> Answerer<'a> {
             QuestionAnswer::IsObserver if sim.voters().contains(id) && !sim.is_voter(id) => {
                 self.phrases.reason(Reason::NewDisk)
             }
-            QuestionAnswer::Unknown if is_shutting_down() => tr!(for self.phrases, "answer-shutting-down"),
+            QuestionAnswer::Unknown if is_shutting_down(sim, id) => tr!(for self.phrases, "answer-shutting-down"),
             QuestionAnswer::Unknown if sim.settings().protocol.variants().next().is_some() => {
                 tr!(for self.phrases, "answer-changed-rule")
             }

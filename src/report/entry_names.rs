@@ -1,11 +1,11 @@
 //! Names the log entries, the values and the messages that the steps and the narration mention.
 
 use super::wording::{self, language};
-use crate::label;
 use crate::milestone::LogEntry;
 use crate::raft::{AnyKind, MessageSummary, Payload, Traffic, Verdict};
 use crate::session::Session;
-use crate::text::key_name;
+use crate::text::{Sentence, capital, key_name};
+use crate::{label, tr};
 
 /// `x = 3` or `x + 1`; `None` for an entry that is not a write.
 pub fn write_text(payload: Payload) -> Option<String> {
@@ -36,19 +36,47 @@ pub fn list(writes: &[String]) -> Option<String> {
     })
 }
 
+/// The name of an entry whose [value is invented](Session::has_invented_value), such as "entry 8 of term 3".
+pub fn initial_entry_name(session: &Session, offset: u64, term: u32) -> Option<Sentence> {
+    let phrases = wording::phrases(session);
+    let name = || tr!("cause-entry-of", entry = phrases.entry(offset), term = phrases.term(term));
+    session.has_invented_value(offset, term).then(name)
+}
+
+fn is_initial(session: &Session, write: &LogEntry) -> bool {
+    session.has_invented_value(write.offset, write.entry.epoch)
+}
+
 /// The name of a write within a list, which marks a retry.
-pub fn listed_name(write: &LogEntry) -> Option<String> {
+fn listed_name(session: &Session, write: &LogEntry) -> Option<String> {
+    if let Some(name) = initial_entry_name(session, write.offset, write.entry.epoch) {
+        return Some(name.plain(&[]));
+    }
     let text = write_text(write.entry.payload)?;
     Some(if write.is_retry { label!("rpc-retry", request = text) } else { text })
 }
 
 /// [Lists](list) the writes among some entries. `None` if there are none.
-pub fn list_writes(entries: &[LogEntry]) -> Option<String> {
+pub fn list_writes(session: &Session, entries: &[LogEntry]) -> Option<String> {
     let mut writes = entries.iter().filter(|entry| entry.is_write());
-    match writes.clone().count() {
-        ..=2 => list(&writes.filter_map(listed_name).collect::<Vec<_>>()),
-        count => Some(label!("step-many-writes", count = count, last = listed_name(writes.next_back()?)?)),
+    let count = writes.clone().count();
+    if count <= 2 {
+        return list(&writes.filter_map(|write| listed_name(session, write)).collect::<Vec<_>>());
     }
+    let has_initial_entry = writes.clone().any(|write| is_initial(session, write));
+    let last = listed_name(session, writes.next_back()?)?;
+    Some(if has_initial_entry {
+        label!("step-many-entries", count = count, entries_word = wording::words(session).entries, last = last)
+    } else {
+        label!("step-many-writes", count = count, last = last)
+    })
+}
+
+/// The same list at the start of a sentence, where a key such as x stays in lower case.
+pub fn list_writes_as_subject(session: &Session, entries: &[LogEntry]) -> Option<String> {
+    let text = list_writes(session, entries)?;
+    let first_write = entries.iter().find(|entry| entry.is_write())?;
+    Some(if is_initial(session, first_write) { capital(&text) } else { text })
 }
 
 /// A name such as "heartbeat" or "Fetch response".

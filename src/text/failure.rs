@@ -46,6 +46,8 @@ pub enum Failure {
     Walkthrough(String),
     /// These parameters of the URL had no effect.
     IgnoredParameters(String),
+    /// The first run of a link is whole, but the one that it is compared with is not.
+    ComparisonDamaged,
     /// The worker that imports logs is not cached and cannot be downloaded.
     LogReaderUnavailable,
     /// The exported diagram is too long for Mermaid. It would fit if it ended at this second, if any.
@@ -107,6 +109,7 @@ impl Failure {
             Self::NoDemonstration => ("failure-no-demonstration", ""),
             Self::Walkthrough(reason) | Self::UnknownNode(reason) => return plain(reason, DETAIL_LENGTH_MAX),
             Self::IgnoredParameters(parameters) => ("failure-ignored-parameters", parameters),
+            Self::ComparisonDamaged => ("failure-comparison-damaged", ""),
             Self::SavedFileIncomplete => ("failure-saved-file-incomplete", ""),
             Self::SavedFileDamaged => ("failure-saved-file-damaged", ""),
             Self::SavedFileSnapshot => ("failure-saved-file-snapshot", ""),

@@ -4,7 +4,7 @@
 use crate::common::faulty_run;
 use crate::properties::random::Random;
 use crate::seeds::seeds;
-use raftwerk::internal::outcome::{Obstacle, next_leaders};
+use raftwerk::internal::outcome::{Obstacle, is_leadership_open, next_leaders};
 use raftwerk::raft::{ReplicaId, RoleKind};
 use raftwerk::session::Session;
 use raftwerk::sim::{Command, EventName, Placed, Sim, TraceEventKind};
@@ -48,13 +48,15 @@ fn first_leader_at_random(mut sim: Sim, random: &mut Random) -> Option<ReplicaId
 #[test]
 fn a_possible_leader_wins_its_example_and_a_node_that_is_ruled_out_never_leads_first() {
     let (mut win_count, mut undetermined_count, mut running_excluded_count) = (0, 0, 0);
+    let mut stranded_leader_count = 0;
     for seed in seeds(600) {
         let (mut session, random): (Session, _) = (faulty_run(seed, 400), &mut Random::new(seed));
         for position in (0..session.position()).step_by(37) {
             session.seek(position);
-            if leader_of(session.sim()).is_some() {
+            if !is_leadership_open(session.sim()) {
                 continue;
             }
+            stranded_leader_count += usize::from(leader_of(session.sim()).is_some());
             let (found, context) = (next_leaders(&session), format!("seed {seed} at {position}"));
             for winner in &found.winners {
                 let mut example = winner.example.play(&session).expect(&context);
@@ -81,5 +83,6 @@ fn a_possible_leader_wins_its_example_and_a_node_that_is_ruled_out_never_leads_f
         }
     }
     println!("{win_count} can win, {running_excluded_count} lack votes, {undetermined_count} are undetermined");
+    assert!(stranded_leader_count > 0, "no leader was paused or cut off");
     assert!(running_excluded_count > 0 && 10 * undetermined_count < win_count + running_excluded_count);
 }

@@ -5,7 +5,7 @@
 //! cases in which it would be misleading.
 
 use super::disks;
-use super::write_names::name_retries;
+use super::write_names::rename_writes;
 use crate::explain::{Change, Write, entry_on, is_forced_timeout};
 use crate::milestone::Milestone;
 use crate::raft::{Entry, NoteCategory, Payload, Replica, ReplicaId, ReplicaSet, RoleCause, RoleKind};
@@ -278,7 +278,7 @@ pub fn brief(session: &Session, step: u64, change: Change, trace: &[TraceEvent])
             let context = change_context(session, step, change);
             let sentence = specific_brief(session, change, input, &context)
                 .unwrap_or_else(|| wording::step_phrases(session, &input.events).brief(change, &context));
-            name_retries(session.sim(), sentence, &|offset| entry_on(session.sim(), changed_node(change)?, offset))
+            rename_writes(session, sentence, &|offset| entry_on(session.sim(), changed_node(change)?, offset))
         }
         // A brief draws on the present state, which shows only the result of the last input.
         _ => wording::describe(session, as_if_scheduled(trace), false),
@@ -305,7 +305,7 @@ pub(super) fn quiet_brief(session: &Session, step: u64) -> Option<Sentence> {
     match &milestones[..] {
         [] => Some(describe_lost_heartbeat(session, session.first_lost_heartbeat(step)?)),
         [Milestone::CommitLearned { nodes, writes, informed }] if informed.intersection(*nodes) == *nodes => {
-            let (count, writes) = (writes.len(), list_writes(writes)?);
+            let (count, writes) = (writes.len(), list_writes(session, writes)?);
             let nodes = wording::phrases(session).nodes(*informed);
             if informed.len() > 1 {
                 return Some(tr!("brief-commit-known", nodes = nodes, writes = writes, count = count).capital());

@@ -94,7 +94,8 @@ pub(super) fn caught_up_nodes(moment: &Moment<'_>) -> Option<Statement> {
                 if other_holders.contains(node) || other_holders.is_empty() {
                     return None;
                 }
-                tr!("headline-forgotten", node = language().who(node), writes = list_writes(entries)?).capital()
+                tr!("headline-forgotten", node = language().who(node), writes = list_writes(moment.session, entries)?)
+                    .capital()
             }
             _ => return None,
         };

@@ -45,12 +45,13 @@ fn rival_write(session: &Session, offset: u64, entry: Entry) -> Option<(Sentence
     if !is_plain_cluster(sim) || own_holders.union(rival_holders).len() > NAMED_NODES_MAX {
         return None;
     }
-    let text = tr!("headline-rival-write", write = linked_name(sim, offset, entry), nodes = phrases.nodes(own_holders));
+    let text =
+        tr!("headline-rival-write", write = linked_name(session, offset, entry), nodes = phrases.nodes(own_holders));
     let reason = tr!(
         "because-rival-write",
         nodes = phrases.nodes(rival_holders),
         count = rival_holders.len(),
-        other = write_name(sim, offset, rival)?,
+        other = write_name(session, offset, rival)?,
         index_word = phrases.terminology().place
     );
     Some((text, reason.capital()))
@@ -80,7 +81,7 @@ pub(super) fn uncommitted_write(
 ) -> Statement {
     let (sim, phrases, leader) = (session.sim(), wording::phrases(session), open.node);
     let &LogEntry { offset, entry, .. } = log_entry;
-    let (write, voters) = (linked_name(sim, offset, entry), committers(sim, leader));
+    let (write, voters) = (linked_name(session, offset, entry), committers(sim, leader));
     let intact_voters = voters.all().without(sim.replica(leader).map(|own| wiped_voters(sim, own)).unwrap_or_default());
     let copies = holders(sim, offset, entry).intersection(intact_voters);
     let focus = Focus { offset: Some(offset), request: Some(open), ..Focus::on(Topic::Uncommitted) };

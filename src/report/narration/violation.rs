@@ -2,6 +2,7 @@
 
 use super::moment::Moment;
 use super::statement::Statement;
+use super::write_names::rename_writes;
 use crate::cause::{Focus, Topic};
 use crate::explain::{ClusterState, Write};
 use crate::milestone::{Milestone, write_committed_before};
@@ -47,8 +48,12 @@ pub(super) fn first(moment: &Moment<'_>) -> Option<Statement> {
         Property::LinearizableReads if let Some(statement) = stale_read(moment.session, violation) => statement,
         property => {
             let (name, _) = moment.phrases.property(property);
-            Statement::new(describe(moment.sim, moment.phrases, violation, lacks), Focus::on(Topic::Violation))
-                .because(tr!("because-violation", property = name))
+            let initial_entry = |offset| {
+                moment.sim.ever_committed(offset).filter(|entry| moment.session.has_invented_value(offset, entry.epoch))
+            };
+            let text =
+                rename_writes(moment.session, describe(moment.sim, moment.phrases, violation, lacks), &initial_entry);
+            Statement::new(text, Focus::on(Topic::Violation)).because(tr!("because-violation", property = name))
         }
     };
     Some(Statement { position: Some(violation.step), ..statement })

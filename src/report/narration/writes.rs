@@ -24,16 +24,16 @@ const fn is_win(milestone: &Milestone) -> bool {
 }
 
 /// Says that a write has also committed the writes of earlier terms among `entries`, if there are any.
-fn indirect_commit(sim: &Sim, write: &LogEntry, entries: &[LogEntry]) -> Option<Statement> {
+fn indirect_commit(session: &Session, write: &LogEntry, entries: &[LogEntry]) -> Option<Statement> {
     let mut older_writes = entries
         .iter()
         .filter(|older| older.entry.epoch < write.entry.epoch && matches!(older.entry.payload, Payload::Set { .. }));
-    let older = older_writes.next().filter(|_| replication::is_plain_cluster(sim))?;
-    let (name, count) = (linked_entry(write), 1 + older_writes.count());
+    let older = older_writes.next().filter(|_| replication::is_plain_cluster(session.sim()))?;
+    let (name, count) = (linked_entry(session, write), 1 + older_writes.count());
     let text = if count > 1 {
         tr!("headline-also-commits-several", write = name, count = count)
     } else {
-        tr!("headline-also-commits", write = name, other = write_name(sim, older.offset, older.entry)?)
+        tr!("headline-also-commits", write = name, other = write_name(session, older.offset, older.entry)?)
     };
     Some(Statement::about_entry(text, Topic::Commit, write.offset).because(tr!("because-earlier-in-log")))
 }
@@ -77,8 +77,8 @@ fn commit_reason(moment: &Moment<'_>, write: &LogEntry) -> Option<Sentence> {
 /// Reports the last write among entries that were committed together.
 fn commit(moment: &Moment<'_>, entries: &[LogEntry]) -> Option<Statement> {
     let write = entries.iter().rfind(|entry| entry.is_write())?;
-    indirect_commit(moment.sim, write, entries).or_else(|| {
-        let text = tr!("headline-committed", write = linked_entry(write));
+    indirect_commit(moment.session, write, entries).or_else(|| {
+        let text = tr!("headline-committed", write = linked_entry(moment.session, write));
         Some(Statement::about_entry(text, Topic::Commit, write.offset).because(commit_reason(moment, write)))
     })
 }
@@ -128,7 +128,8 @@ pub(super) fn duplicate(moment: &Moment<'_>) -> Option<Statement> {
 /// Reports that a write has been deleted from some of the majority that had it. That write is not called lost, because a
 /// node that still has it may yet be elected.
 fn overwritten(moment: &Moment<'_>, write: &LogEntry) -> Option<Statement> {
-    let (sim, &LogEntry { offset, entry, .. }) = (moment.sim, write);
+    let (session, sim) = (moment.session, moment.sim);
+    let &LogEntry { offset, entry, .. } = write;
     // The first deletion knows the most holders.
     let former_holders = moment.news.iter().find_map(|reached| match reached.milestone {
         Milestone::Overwritten { write: same, former_holders } if same == *write => Some(former_holders),
@@ -139,10 +140,10 @@ fn overwritten(moment: &Moment<'_>, write: &LogEntry) -> Option<Statement> {
     if !was_on_majority || deleters.is_empty() || !matches!(entry.payload, Payload::Set { .. }) {
         return None;
     }
-    let (name, nodes) = (linked_entry(write), moment.phrases.nodes(deleters));
+    let (name, nodes) = (linked_entry(session, write), moment.phrases.nodes(deleters));
     let (text, reason) = if let Some(replacement) = entry_on(sim, sim.leader()?.0, offset)
         && deleters.without(holders(sim, offset, replacement)).is_empty()
-        && let Some(other) = write_name(sim, offset, replacement)
+        && let Some(other) = write_name(session, offset, replacement)
     {
         (tr!("headline-overwritten", write = name), tr!("because-replaced", other = other, nodes = nodes))
     } else {
@@ -159,7 +160,7 @@ fn active_holder(sim: &Sim, write: &LogEntry) -> Option<ReplicaId> {
 /// Says what was committed instead of a lost write.
 fn loss_reason(session: &Session, &LogEntry { offset, entry, .. }: &LogEntry) -> Sentence {
     let (sim, terminology) = (session.sim(), wording::words(session));
-    match committed_entry(sim, offset).and_then(|entry| write_name(sim, offset, entry)) {
+    match committed_entry(sim, offset).and_then(|entry| write_name(session, offset, entry)) {
         Some(other) => tr!("because-other-write", other = other, index_word = terminology.place),
         None if is_superseded(sim, offset, entry) => tr!("because-conflict", entries_word = terminology.entries),
         None => tr!("because-no-copy"),
@@ -177,7 +178,7 @@ pub fn lost_write(session: &Session, write: &LogEntry, holder: Option<ReplicaId>
         Some(_) => "headline-will-be-lost",
         None => "headline-lost",
     };
-    Statement::about_entry(tr!(message_id, write = linked_entry(write)), Topic::Loss, write.offset)
+    Statement::about_entry(tr!(message_id, write = linked_entry(session, write)), Topic::Loss, write.offset)
         .because(loss_reason(session, write))
         .with_lesson("two-leaders")
 }

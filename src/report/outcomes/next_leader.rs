@@ -1,6 +1,7 @@
 //! The answer to *Who can become leader?*: one sentence, and a row for each node.
 
 use super::reasons::obstacle_sentence;
+use crate::explain::stored_log;
 use crate::outcome::{Example, NextLeaders, Obstacle, PossibleLeader};
 use crate::raft::{ReplicaId, ReplicaSet};
 use crate::report::wording;
@@ -12,9 +13,35 @@ use crate::{label, tr};
 pub struct NodeRow {
     pub node: ReplicaId,
     pub title: String,
+    /// The term of its last entry and the length of its log, which the voters compare with their own.
+    pub log: String,
     pub reason: String,
     /// The run in which the node wins.
     pub example: Option<Example>,
+}
+
+impl NodeRow {
+    /// What follows the title.
+    #[must_use]
+    pub fn details(&self) -> String {
+        label!("next-leader-row", log = self.log.as_str(), reason = self.reason.as_str())
+    }
+
+    #[must_use]
+    pub fn line(&self) -> String {
+        format!("{} {}", self.title, self.details())
+    }
+}
+
+/// A node that is down has its log on its disk.
+fn describe_log(session: &Session, node: ReplicaId) -> String {
+    match stored_log(session.sim(), node).filter(|log| log.end_offset() > 0) {
+        Some(log) => {
+            let term = wording::phrases(session).term(log.last_epoch());
+            label!("next-leader-log", term = term, length = log.end_offset())
+        }
+        None => label!("next-leader-empty-log"),
+    }
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -42,6 +69,7 @@ impl NextLeaderText {
         let row = |node, title_id, reason: Sentence, example| NodeRow {
             node,
             title: wording::plain(session, &phrases.about_nodes(title_id, ReplicaSet::only(node)).capital()),
+            log: describe_log(session, node),
             reason: wording::plain(session, &reason),
             example,
         };

@@ -7,7 +7,7 @@ use crate::cause::{Chain, EntryId, Event, Inquiry, Link, Loss, ResultQuestion, T
 use crate::explain::{commits_older_by_count, entry_on};
 use crate::outcome::candidate_status::candidate_status;
 use crate::raft::{Payload, ReplicaId, ReplicaSet, RoleKind, RuleChange, Value, Variant};
-use crate::report::entry_names::write_text;
+use crate::report::entry_names::{initial_entry_name, write_text};
 use crate::report::narration::defeat::describe_defeat;
 use crate::report::narration::{requests, stall, violation};
 use crate::report::values::format_value;
@@ -18,8 +18,11 @@ use crate::sim::{Command, Property};
 use crate::text::{Part, Referent, Sentence};
 use crate::{label, tr};
 
-/// Names a log entry: a write by its value, a configuration by its voters, and any other entry by its index.
+/// Names a log entry: a client's write by its value, a configuration by its voters, and any other entry by its index.
 pub fn entry_name(session: &Session, entry: EntryId) -> Sentence {
+    if let Some(name) = initial_entry_name(session, entry.offset, entry.term) {
+        return name;
+    }
     match entry.payload {
         Payload::Set { key, value } => {
             Part::Subject(Referent::Entry(entry.offset), language().write(key, value).into()).into()
@@ -42,6 +45,7 @@ fn full_entry_name(session: &Session, entry: EntryId) -> Sentence {
     let (name, position_text, term) =
         (entry_name(session, entry), phrases.entry(entry.offset), phrases.term(entry.term));
     match entry.payload {
+        _ if session.has_invented_value(entry.offset, entry.term) => name,
         Payload::Set { .. } => tr!("cause-write-at", write = name, position = position_text, term = term),
         _ => tr!("cause-entry-of", entry = name, term = term),
     }

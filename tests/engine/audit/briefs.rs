@@ -5,6 +5,7 @@ use super::facts::{
 };
 use super::replicas::Replicas;
 use super::report::{Exemption, Report};
+use super::results::has_name;
 use raftwerk::internal::report::{last_notable_change, narration};
 use raftwerk::internal::text::{Part, Referent};
 use raftwerk::raft::{Payload, Replica, ReplicaId, RoleKind, Rule, TaskKind, TimerKind, Verdict};
@@ -148,8 +149,13 @@ impl Claim<'_> {
 
     fn appends_write(&self) -> bool {
         let last_offset = log(self.sim, self.node(0)).end_offset().saturating_sub(1);
-        match self.appended(self.offset.unwrap_or(last_offset)) {
-            Some(Payload::Set { value, .. }) => self.parts[1].ends_with(&format!(" = {value}")),
+        let offset = self.offset.unwrap_or(last_offset);
+        let is_named = |entry| has_name(self.sim, offset, entry, &self.parts[1]);
+        match self.appended(offset) {
+            Some(Payload::Set { value, .. }) => {
+                self.parts[1].ends_with(&format!(" = {value}"))
+                    || log(self.sim, self.node(0)).get(offset).is_some_and(is_named)
+            }
             Some(Payload::Add { by, .. }) => self.parts[1].ends_with(&format!(" + {by}")),
             _ => false,
         }

@@ -6,7 +6,7 @@ use super::facts::{
     voter_sets, voters_among,
 };
 use super::report::Report;
-use super::results::{Fact, Results, write_name};
+use super::results::{Fact, Results, has_name};
 use super::retries::without_retries;
 use super::{directions, earlier_terms, elections, losses, news, stalls};
 use raftwerk::internal::report::narration;
@@ -75,7 +75,7 @@ impl Claim<'_> {
     }
 
     fn names(&self, entry: Entry) -> bool {
-        write_name(entry).is_some_and(|name| name == self.parts[0])
+        self.offset.is_some_and(|offset| has_name(self.sim, offset, entry, &self.parts[0]))
     }
 
     fn write(&self) -> Option<Write> {

@@ -7,7 +7,7 @@ use super::facts::{
     named_nodes, newest_leader, nodes, numbers, status, suffices, term, those, voter_sets, voters_among,
 };
 use super::report::Report;
-use super::results::{Fact, Results, write_name};
+use super::results::{Fact, Results, has_name};
 use raftwerk::raft::{Ballot, ClientResponse, Payload, Replica, ReplicaSet, RoleKind, Rpc, TimerKind};
 use raftwerk::session::Session;
 use raftwerk::sim::{Command, EventName, Sim, notes_of};
@@ -129,7 +129,7 @@ impl Claim<'_> {
     fn holders(&self) -> Option<Nodes> {
         let offset = self.offset?;
         let entry =
-            self.sim.ever_committed(offset).filter(|&entry| write_name(entry).as_ref() == Some(&self.parts[0]))?;
+            self.sim.ever_committed(offset).filter(|&entry| has_name(self.sim, offset, entry, &self.parts[0]))?;
         let has_compacted = those(self.sim, |node| offset < log(self.sim, node).start().end_offset);
         Some(&holders(self.sim, offset, entry) | &has_compacted)
     }

@@ -93,6 +93,19 @@ pub fn write_name(entry: Entry) -> Option<String> {
     }
 }
 
+/// Whether a sentence may call an entry by this name. One from the initial logs goes by its index and its term.
+pub fn has_name(sim: &Sim, offset: u64, entry: Entry, name: &str) -> bool {
+    let is_initial =
+        sim.settings().disks.iter().any(|disk| disk.log().get(offset).is_some_and(|first| first.epoch == entry.epoch));
+    if !is_initial {
+        return write_name(entry).is_some_and(|own_name| own_name == name);
+    }
+    let name = name.to_lowercase().replace("epoch", "term");
+    [format!("entry {}", offset + 1), format!("record {offset}")]
+        .iter()
+        .any(|place| name == format!("{place} of term {}", entry.epoch))
+}
+
 /// A snapshot stands for the committed entries that it covers.
 fn entry_on(sim: &Sim, node: u8, offset: u64) -> Option<Entry> {
     let log = log(sim, node);

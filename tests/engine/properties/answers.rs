@@ -171,7 +171,7 @@ fn a_run_is_idle_once_the_logs_are_repaired() {
     session.seek(0);
     assert_eq!(session.search(Condition::Idle, 0, 200), Search::Found);
     assert!(session.sim().ids().all(|node| session.sim().log(node).is_none_or(|log| log.last() == (6, 4))));
-    assert_has(&headline(&session), "x = 4");
+    assert_has(&headline(&session), "Entry 4 of term 6");
     let mut session = kraft(2, 3, json!({}));
     session.append(2, 1);
     assert_eq!(session.search(Condition::Idle, 0, 200), Search::Found);

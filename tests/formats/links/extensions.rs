@@ -6,7 +6,7 @@ use raftwerk::raft::{Family, MemberChange, ReplicaId, ReplicaSet, StateMachineRe
 use raftwerk::scenario::Run;
 use raftwerk::session::Session;
 use raftwerk::sim::{Command, Durations, SyncMode};
-use serde_json::json;
+use serde_json::{Value, json};
 
 const LIST: &str = "tests/golden/extensions.txt";
 
@@ -73,6 +73,14 @@ fn with_no_op_on_demand() -> Session {
     session
 }
 
+/// A run with a question that has its author's answer and an ending.
+fn with_answer(ending: Value) -> Session {
+    let question =
+        json!({ "position": "0", "text": "Name the winner.", "answer": "Node 1.\n它先超时。", "ending": ending });
+    let scenario = json!({ "format": 1, "protocol": { "classic": {} }, "chapters": [question] });
+    Session::from_run(Run::from_json(&scenario.to_string()).unwrap()).unwrap()
+}
+
 /// The golden runs, each with its line.
 pub fn golden() -> Vec<(String, Run)> {
     let open = |line: &str| (line.to_owned(), Run::from_link(line.split(' ').nth(1).unwrap()).unwrap().unwrap());
@@ -92,6 +100,8 @@ fn golden_links_give_the_same_runs_and_the_same_links() {
         ("reseed-classic", reseeded()),
         ("fail-task-kraft", with_failed_task()),
         ("no-op-on-demand-classic", with_no_op_on_demand()),
+        ("answer-until-classic", with_answer(json!({ "until": "12" }))),
+        ("answer-next-leader-classic", with_answer(json!("next_leader"))),
     ];
     for (name, session) in runs {
         if !text.contains(name) {
@@ -132,6 +142,11 @@ fn an_invalid_extension_names_its_field() {
         ("disk", json!({ "sync_interval_us": -1 }), "disk.sync_interval_us"),
         ("disk", json!({ "sync_ms": 1 }), "disk.sync_ms"),
         ("plans", plan(1, 3_600_000_001_u32), "plans[0].command.interval_us"),
+        (
+            "chapters",
+            json!([{ "position": "5", "text": "Why?", "ending": { "until": "4" } }]),
+            "chapters[0].ending.until",
+        ),
         ("plans", plan(6, 1), "plans[0].command.replica"),
         ("plans", plan(0, 1), "plans[0].command.replica"),
     ] {

@@ -101,9 +101,8 @@ fn wanted() -> Vec<(String, Run)> {
     let chapter = |place: usize| Chapter {
         position: 10 * place as u64,
         text: format!("Chapter {place}"),
-        hides_answer: None,
         choices: (0..place).map(|choice| format!("Choice {choice}")).collect(),
-        right: None,
+        ..Chapter::default()
     };
     shown.chapters = [0, 2, 4].map(chapter).into();
     all.push(("chapters".into(), shown.clone()));

@@ -5,7 +5,7 @@
 
 use super::answer::{QuestionAnswer, saturating_u8};
 use super::trial::{TrialElection, counts_as_vote, rejects_until_timer_fires};
-use crate::raft::{AnyReplica, Ballot, Family, Replica, ReplicaId, ReplicaSet, RoleKind, Variant, Voters};
+use crate::raft::{AnyReplica, Ballot, Family, Replica, ReplicaId, ReplicaSet, RoleKind, TimerKind, Variant, Voters};
 use crate::sim::{PPM, Sim, WorkKind};
 
 /// Whether one node can win an election, and with whose votes.
@@ -27,6 +27,12 @@ impl Prospect {
 
 pub fn is_running(sim: &Sim, id: ReplicaId) -> bool {
     sim.replica(id).is_some() && !sim.is_paused(id)
+}
+
+/// Whether a node has begun a graceful shutdown, and has not stopped yet.
+#[must_use]
+pub fn is_shutting_down(sim: &Sim, id: ReplicaId) -> bool {
+    sim.timers(id).is_some_and(|(timers, _)| timers.armed().any(|(timer, _)| timer.kind == TimerKind::Shutdown))
 }
 
 /// Whether any message can get through in this direction.

@@ -29,8 +29,8 @@ pub use cluster_state::{ClusterState, Write, cluster_state, majority_state};
 pub(crate) use election::has_quorum;
 pub use election::{Direction, Prospect, prospect, reach, receivers};
 pub use election::{
-    delivers, deposing_voters, has_active_leader, is_leader_undisturbed, is_running, is_timer_cancelled,
-    suppressing_leader, unaware_voters, wiped_voters,
+    delivers, deposing_voters, has_active_leader, is_leader_undisturbed, is_running, is_shutting_down,
+    is_timer_cancelled, suppressing_leader, unaware_voters, wiped_voters,
 };
 pub use entry::{acknowledged, commits_older_by_count, committed_entry, is_same_entry, stored_log};
 pub use entry::{commit_status, copies, entry_at, entry_on, holders, is_superseded};

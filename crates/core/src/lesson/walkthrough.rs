@@ -11,13 +11,11 @@ use crate::scenario::document::Document;
 use crate::scenario::link::{self, LinkError};
 use crate::scenario::v1::DocumentKind;
 use crate::scenario::{Code, InputError, Run, plain, read_json};
-use crate::session::{Condition, Session};
+use crate::session::{Condition, NOTE_CHARS_MAX, Session};
 use serde::{Deserialize, Serialize};
 
 pub const STEPS_MAX: usize = 50;
 pub const CHOICES_MAX: usize = 6;
-/// The maximum length of a note or an explanation, in characters.
-pub const NOTE_MAX: usize = 2_000;
 /// The maximum length of a title or a choice, in characters.
 pub const LINE_MAX: usize = 120;
 /// A step is replayed without a progress bar, so its run must be short.
@@ -142,7 +140,8 @@ impl Step {
         if self.right.is_some_and(|right| self.options().all(|(index, _)| index != right)) {
             return Some(StepError::NoSuchChoice);
         }
-        let note_error = [&self.note, &self.explanation].into_iter().find_map(|text| check_length(text, NOTE_MAX));
+        let note_error =
+            [&self.note, &self.explanation].into_iter().find_map(|text| check_length(text, NOTE_CHARS_MAX));
         note_error.or_else(|| self.options().find_map(|(_, choice)| check_length(choice, LINE_MAX)))
     }
 

@@ -18,7 +18,7 @@ mod shares;
 mod win;
 
 pub use ballots::{Defeat, Outcome};
-pub use next_leader::{NextLeaders, PossibleLeader, next_leaders};
+pub use next_leader::{NextLeaders, PossibleLeader, is_leadership_open, next_leaders};
 pub use obstacle::Obstacle;
 pub use shares::{RUNS, Share, Shares, election_wait_limit_us, shares};
 

@@ -5,9 +5,10 @@
 use super::ballots::supporters;
 use super::obstacle::{Obstacle, Proofs};
 use super::{Example, Possibility, scripted_win};
+use crate::explain::reach;
 use crate::raft::{ReplicaId, ReplicaSet, RoleKind};
 use crate::session::Session;
-use crate::sim::MarkKind;
+use crate::sim::{MarkKind, Sim};
 
 /// A node that can be the next leader.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -36,6 +37,14 @@ fn first_win(session: &Session, node: ReplicaId, term: u32, win: Possibility) ->
     let first_win = later_marks.find(|mark| matches!(mark.kind, MarkKind::Became { role: RoleKind::Leader, .. }))?;
     // The example ends at the deciding vote, while others are still on their way.
     (first_win.replica == node).then(|| win.nodes.union(supporters(future.sim(), node, term)))
+}
+
+/// Whether it makes sense to ask who leads next: there is no leader, or it is paused or cut off from a majority.
+#[must_use]
+pub fn is_leadership_open(sim: &Sim) -> bool {
+    let Some((leader, _)) = sim.leader() else { return true };
+    let voters = sim.votes(leader).unwrap_or_default().voters;
+    sim.is_paused(leader) || !voters.is_majority(reach(sim, leader, voters))
 }
 
 /// Who can become leader before any other node does.

@@ -5,8 +5,8 @@
 
 use crate::explain::durability::has_guarantees;
 use crate::explain::pause::paused_nodes;
-use crate::explain::{QuestionAnswer, delivers, is_running};
-use crate::raft::{Family, Log, Replica, ReplicaId, ReplicaSet, RoleKind, Status, Traffic, Verdict};
+use crate::explain::{QuestionAnswer, delivers, is_running, is_shutting_down};
+use crate::raft::{Family, Log, MemberChange, Replica, ReplicaId, ReplicaSet, RoleKind, Status, Traffic, Verdict};
 use crate::session::Session;
 use crate::sim::{Command, Sim};
 use serde::Serialize;
@@ -18,6 +18,8 @@ pub enum Obstacle {
     Down,
     Paused,
     NotAVoter,
+    /// It has begun a graceful shutdown, and so starts no election.
+    ShuttingDown,
     /// It has voted for another node in this term.
     Voted {
         candidate: ReplicaId,
@@ -41,6 +43,27 @@ pub enum Obstacle {
     NotFound,
 }
 
+/// The nodes that no node counts as voters, and that neither a request nor auto-join can have added to a configuration.
+fn lasting_non_voters(session: &Session) -> ReplicaSet {
+    let sim = session.sim();
+    if sim.settings().protocol.has_auto_join() {
+        return ReplicaSet::default();
+    }
+    let mut possible_voters = sim.voters().all();
+    for votes in sim.ids().filter_map(|id| sim.votes(id)) {
+        possible_voters = possible_voters.union(votes.voters.all());
+    }
+    for placed in session.past_commands() {
+        match placed.command {
+            // The voters that it leaves out are not named, and get their votes back if it is overwritten.
+            Command::ChangeMembers { change: MemberChange::Replace, .. } => return ReplicaSet::default(),
+            Command::ChangeMembers { nodes, .. } => possible_voters = possible_voters.union(nodes),
+            _ => {}
+        }
+    }
+    sim.ids().filter(|&id| !possible_voters.contains(id)).collect()
+}
+
 /// The facts that the proofs about one term share.
 #[derive(Clone, Copy)]
 pub(super) struct Proofs<'a> {
@@ -50,6 +73,8 @@ pub(super) struct Proofs<'a> {
     is_classic_raft: bool,
     /// Whether no node's voter set can change.
     are_voters_fixed: bool,
+    /// The nodes that have no vote, and cannot get one from any entry that is still on its way.
+    lasting_non_voters: ReplicaSet,
     /// The nodes that are assumed to handle messages.
     active_nodes: ReplicaSet,
     /// The nodes that have received messages and not handled them yet.
@@ -80,6 +105,7 @@ impl<'a> Proofs<'a> {
             is_classic_raft,
             are_voters_fixed: !sim.settings().protocol.changes_voters()
                 || agree_on_voters && !has_changed_members && !can_join,
+            lasting_non_voters: lasting_non_voters(session),
             active_nodes: sim.ids().filter(|&id| is_running(sim, id)).collect(),
             queueing_nodes: sim.ids().filter(|&id| work_of(id).inbox > 0 || !work_of(id).ready.is_empty()).collect(),
             withholding_nodes: sim.ids().filter(|&id| work_of(id).withheld > 0).collect(),
@@ -266,9 +292,16 @@ impl<'a> Proofs<'a> {
             let rival = status.voted.filter(|&candidate| status.epoch == term && candidate != id);
             return Some(rival.map_or(Obstacle::PastTerm, |candidate| Obstacle::Voted { candidate }));
         }
-        // A node that can still receive entries can also get another configuration.
-        if !self.is_standard() || !self.are_voters_fixed && self.nodes_with_changing_logs.contains(id) {
+        // A node that is already asking for votes may still get them before it stops.
+        if is_shutting_down(sim, id) && !matches!(status.role, RoleKind::Candidate | RoleKind::Prospective) {
+            return Some(Obstacle::ShuttingDown);
+        }
+        if !self.is_standard() {
             return None;
+        }
+        // A node that can still receive entries can also get another configuration.
+        if !self.are_voters_fixed && self.nodes_with_changing_logs.contains(id) {
+            return self.lasting_non_voters.contains(id).then_some(Obstacle::NotAVoter);
         }
         if !is_candidate && !replica.may_campaign() {
             return Some(Obstacle::NotAVoter);

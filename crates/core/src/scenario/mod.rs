@@ -17,9 +17,9 @@ mod validate;
 
 pub use json::read_json;
 pub use json::{command_from_wire, command_to_wire, run_from_wire, run_to_wire};
-pub use plain::{plain, plain_names};
+pub use plain::{plain, plain_lines, plain_names};
 pub(crate) use run::is_extension;
-pub use run::{Chapter, Run, Start};
+pub use run::{Chapter, ChosenEnding, Run, Start};
 pub use validate::validate_command;
 pub(crate) use validate::{AT_US_MAX, COMMANDS_MAX};
 pub use validate::{Code, InputError, POSITION_MAX};

@@ -50,6 +50,18 @@ pub fn plain(text: &str, max_chars: usize) -> String {
     if text.chars().any(is_right_to_left) { format!("\u{2068}{text}\u{2069}") } else { text.to_owned() }
 }
 
+/// Like [`plain`], but keeps the line breaks.
+#[must_use]
+pub fn plain_lines(text: &str, max_chars: usize) -> String {
+    let mut chars_left = Some(max_chars);
+    let next_line = |line: &str| {
+        let shown_line = plain(line, chars_left?);
+        chars_left = chars_left?.checked_sub(line.chars().count() + 1);
+        Some(shown_line)
+    };
+    text.trim().lines().map_while(next_line).collect::<Vec<_>>().join("\n")
+}
+
 /// The display names of the nodes. An unnamed node has an empty string.
 #[must_use]
 pub fn plain_names(names: &[String]) -> Vec<String> {

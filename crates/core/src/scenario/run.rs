@@ -11,6 +11,7 @@ use crate::raft::classic::{ClassicSettings, Reads, Revision};
 use crate::raft::kraft::Behaviour;
 use crate::raft::{ClientSettings, Family, ProtocolSettings, ReplicaId, StateEdit};
 use crate::sim::{Command, Extensions, LinkConditions, Placed, Plan};
+use serde::{Deserialize, Serialize};
 
 /// The initial state of a replica.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -26,7 +27,17 @@ pub struct Start {
     pub high_watermark: Option<u64>,
 }
 
-/// A position in the run with a note or a question.
+/// Where the answer to a question ends, as its author has chosen. Saved runs contain its serialised form.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum ChosenEnding {
+    /// The run plays to this position. If that is the position of the question, nothing plays.
+    Until(u64),
+    /// The run stays at the question, and the reader is told who can become leader.
+    NextLeader,
+}
+
+/// A position in the run with a note or a question. Links and files carry a question as this one value.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Chapter {
     /// The number of preceding steps.
@@ -37,14 +48,20 @@ pub struct Chapter {
     pub choices: Vec<String>,
     /// The index of the correct choice, if the author has specified one.
     pub right: Option<u8>,
-    /// Whether the text is a question, whose answer is hidden at first. With `None`, any question mark makes it one.
+    /// Whether the text is a question, whose answer is hidden at first. With `None`, an answer or any question mark
+    /// makes it one.
     pub hides_answer: Option<bool>,
+    /// The answer in its author's words. If it is empty, the page generates one.
+    pub answer: String,
+    /// With `None`, the page finds an ending by simulating ahead.
+    pub ending: Option<ChosenEnding>,
 }
 
 impl Chapter {
     #[must_use]
     pub fn is_question(&self) -> bool {
-        !self.choices.is_empty() || self.hides_answer.unwrap_or_else(|| self.text.contains(['?', '？']))
+        let is_implied = || !self.answer.is_empty() || self.text.contains(['?', '？']);
+        !self.choices.is_empty() || self.hides_answer.unwrap_or_else(is_implied)
     }
 }
 

@@ -4,7 +4,7 @@
 //! The checks cover ranges, sizes, references to nodes, and contradictions. Each takes the `path` of its value in a
 //! scenario file, such as `commands[3].command`, so that the error can name the field.
 
-use super::run::{Run, Start};
+use super::run::{ChosenEnding, Run, Start};
 use crate::raft::classic::{ClassicSettings, Reads, Variant};
 use crate::raft::kraft::KRaftSettings;
 use crate::raft::{
@@ -459,6 +459,10 @@ fn check_chapters(run: &Run) -> Result<(), InputError> {
         check_range(&format!("{path}.position"), chapter.position, previous_position, POSITION_MAX)?;
         previous_position = chapter.position;
         check_text(&format!("{path}.text"), &chapter.text)?;
+        check_text(&format!("{path}.answer"), &chapter.answer)?;
+        if let Some(ChosenEnding::Until(position)) = chapter.ending {
+            check_range(&format!("{path}.ending.until"), position, chapter.position, POSITION_MAX)?;
+        }
         if chapter.choices.len() == 1 {
             return contradiction(format!("{path}.choices"), "a question needs at least two choices");
         }

@@ -27,6 +27,7 @@
 //! | `lost_heartbeat` | The first heartbeat that a new fault stops |
 //! | `recent` | The traces of the steps around the current position |
 
+mod answer_basis;
 mod before_1_0;
 mod branch;
 mod branches;
@@ -41,6 +42,7 @@ mod milestones;
 mod moment;
 mod note;
 mod opening;
+mod received;
 mod recent;
 mod reserve;
 mod saved;
@@ -55,7 +57,7 @@ pub(crate) use driver::{Budget, Driver};
 pub(crate) use dry_run::{DryRun, just_elected};
 pub use edit::Edit;
 pub use lost_heartbeat::{HeartbeatObstacle, LostHeartbeat};
-pub use note::{AuthorNote, ChosenAnswer, NOTE_CHARS_MAX, NoteAnchor};
+pub use note::{AuthorNote, NOTE_CHARS_MAX, NoteAnchor};
 pub use opening::{Difference, Opening};
 pub use saved::SavedBranch;
 pub(crate) use twins::{Twin, TwinKey};
@@ -68,6 +70,7 @@ use crate::sim::{
     Command, CommandError, Digests, History, Mark, Placed, Plan, SendOutcome, Sim, SimSettings, TraceEvent,
     TraceEventKind,
 };
+use answer_basis::AnswerBasis;
 use branch::Branch;
 use edit::UndoEntry;
 use recent::RecentTraces;
@@ -95,6 +98,10 @@ pub struct Session {
     names: Vec<String>,
     author_note: Option<AuthorNote>,
     note_anchor: Option<NoteAnchor>,
+    /// What the answer to the question in `base` rests on.
+    answer_basis: Option<Rc<AnswerBasis>>,
+    /// Whether a text beside the run refers to the values in its initial logs, as that of a lesson does.
+    has_meaningful_initial_values: bool,
     history: History,
     playhead_us: u64,
     lost_flights: Vec<LostFlight>,
@@ -189,9 +196,11 @@ impl Session {
         let playhead_us = run.playhead_us.clamp(now_us, history.next_due_us().max(now_us));
         let mut session = Self {
             names: plain_names(&run.names),
+            answer_basis: AnswerBasis::of(&run.chapters, &history),
             base: Run { commands: Vec::new(), plans: Vec::new(), ..run },
             author_note: None,
             note_anchor: None,
+            has_meaningful_initial_values: false,
             history,
             playhead_us,
             lost_flights: Vec::new(),
@@ -240,6 +249,7 @@ impl Session {
         Run {
             commands: history.commands().to_vec(),
             plans: history.all_scheduled(),
+            chapters: self.chapters_in(history),
             position: history.now().steps(),
             tasks: history.now().tasks_into(),
             playhead_us,
@@ -348,6 +358,19 @@ impl Session {
 
     pub fn set_title(&mut self, title: String) {
         self.base.title = title;
+    }
+
+    /// Says whether a text beside the run, such as that of a lesson, refers to the values in its initial logs.
+    pub const fn set_meaningful_initial_values(&mut self, are_meaningful: bool) {
+        self.has_meaningful_initial_values = are_meaningful;
+    }
+
+    /// Whether an entry comes from the initial logs, and has a value that nobody has chosen. Such logs are given as terms
+    /// alone.
+    #[must_use]
+    pub fn has_invented_value(&self, offset: u64, term: u32) -> bool {
+        let has_entry = |start: &Start| usize::try_from(offset).is_ok_and(|index| start.log.get(index) == Some(&term));
+        !self.has_meaningful_initial_values && self.base.starts.iter().any(has_entry)
     }
 
     /// The commands of the whole run in order, including those after the current position.

@@ -5,11 +5,10 @@
 //! there.
 
 use super::Session;
-use crate::scenario::{Chapter, Run};
+use crate::scenario::{Chapter, ChosenEnding, Run};
 use serde::{Deserialize, Serialize};
-use std::fmt;
 
-/// The most characters that the page shows of a note.
+/// The most characters of a note, of an answer, and of their counterparts in a walkthrough.
 pub const NOTE_CHARS_MAX: usize = 2_000;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -18,12 +17,19 @@ pub struct AuthorNote {
     pub text: String,
     /// Whether the author wants the answer hidden. `None` until they say so.
     pub hiding_choice: Option<bool>,
+    /// The answer in the author's words. It is kept while the text is no question, but is not shared then.
+    #[serde(default, skip_serializing_if = "String::is_empty")]
+    pub answer: String,
+}
+
+fn exceeds_limit(text: &str) -> bool {
+    text.trim().chars().count() > NOTE_CHARS_MAX
 }
 
 impl AuthorNote {
     #[must_use]
     pub fn of_chapter(chapter: &Chapter) -> Self {
-        Self { text: chapter.text.clone(), hiding_choice: Some(chapter.is_question()) }
+        Self { text: chapter.text.clone(), hiding_choice: Some(chapter.is_question()), answer: chapter.answer.clone() }
     }
 
     #[must_use]
@@ -33,7 +39,12 @@ impl AuthorNote {
 
     #[must_use]
     pub fn is_too_long(&self) -> bool {
-        self.text.trim().chars().count() > NOTE_CHARS_MAX
+        exceeds_limit(&self.text)
+    }
+
+    #[must_use]
+    pub fn has_too_long_answer(&self) -> bool {
+        self.hides_answer() && exceeds_limit(&self.answer)
     }
 
     /// Unless the author has chosen, a question mark suggests it. One inside a word, as in a URL, does not.
@@ -44,12 +55,19 @@ impl AuthorNote {
     }
 
     /// `None` if the note is empty, or too long to be shown whole.
-    #[must_use]
-    pub fn to_chapter(&self, position: u64) -> Option<Chapter> {
-        if self.is_empty() || self.is_too_long() {
+    fn to_chapter(&self, anchor: NoteAnchor) -> Option<Chapter> {
+        if self.is_empty() || self.is_too_long() || self.has_too_long_answer() {
             return None;
         }
-        let mut chapter = Chapter { position, text: self.text.trim().to_owned(), ..Chapter::default() };
+        // A note has no answer, and so it cannot have one about the next leader.
+        let ending = anchor.ending.filter(|&ending| self.hides_answer() || ending != ChosenEnding::NextLeader);
+        let mut chapter = Chapter {
+            position: anchor.position,
+            text: self.text.trim().to_owned(),
+            answer: if self.hides_answer() { self.answer.trim().to_owned() } else { String::new() },
+            ending,
+            ..Chapter::default()
+        };
         if chapter.is_question() != self.hides_answer() {
             chapter.hides_answer = Some(self.hides_answer());
         }
@@ -57,34 +75,7 @@ impl AuthorNote {
     }
 }
 
-/// The answer to a question, if the author has chosen another than the default.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(rename_all = "snake_case")]
-pub enum ChosenAnswer {
-    /// The run plays to this position.
-    Until(u64),
-    /// The run stays at the question, and the reader is told who can become leader.
-    NextLeader,
-}
-
-impl ChosenAnswer {
-    /// Reads a value of the URL parameter `until`.
-    #[must_use]
-    pub fn parse(text: &str) -> Option<Self> {
-        if text == Self::NextLeader.to_string() { Some(Self::NextLeader) } else { text.parse().ok().map(Self::Until) }
-    }
-}
-
-impl fmt::Display for ChosenAnswer {
-    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Self::Until(position) => write!(formatter, "{position}"),
-            Self::NextLeader => formatter.write_str("next-leader"),
-        }
-    }
-}
-
-/// The moment to which a note belongs, and the answer that follows it.
+/// The moment to which a note belongs, and the one at which its answer ends.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct NoteAnchor {
@@ -95,7 +86,8 @@ pub struct NoteAnchor {
     /// The [hash of the state](crate::sim::Sim::short_digest) there. After an undo, the same position can have
     /// another state.
     digest: u32,
-    pub answer: Option<ChosenAnswer>,
+    #[serde(rename = "answer")]
+    pub ending: Option<ChosenEnding>,
 }
 
 impl NoteAnchor {
@@ -108,13 +100,13 @@ impl NoteAnchor {
             tasks: session.sim().tasks_into(),
             playhead_us: session.playhead_us(),
             digest: session.sim().short_digest(),
-            answer: None,
+            ending: None,
         }
     }
 
     #[must_use]
-    pub const fn with_answer(self, answer: ChosenAnswer) -> Self {
-        Self { answer: Some(answer), ..self }
+    pub const fn with_ending(self, ending: Option<ChosenEnding>) -> Self {
+        Self { ending, ..self }
     }
 }
 
@@ -133,6 +125,22 @@ impl Session {
 
     pub fn set_author_note(&mut self, note: AuthorNote, anchor: NoteAnchor) {
         (self.author_note, self.note_anchor) = (Some(note), Some(anchor));
+        if let Some(chapter) = self.note_chapter() {
+            self.revise_received_question(chapter);
+        }
+    }
+
+    /// The author's note as its readers get it. `None` if it is empty or too long.
+    #[must_use]
+    pub fn note_chapter(&self) -> Option<Chapter> {
+        let mut chapter = self.author_note.as_ref()?.to_chapter(self.note_anchor?)?;
+        // Only a file can give a question choices. They stay for as long as its text does.
+        if let [received] = self.base.chapters.as_slice()
+            && (received.position, received.text.trim()) == (chapter.position, &chapter.text)
+        {
+            (chapter.choices, chapter.right) = (received.choices.clone(), received.right);
+        }
+        Some(chapter)
     }
 
     /// Whether the cluster is as it was when the note was written. The time since the last event does not matter.
@@ -177,10 +185,12 @@ impl Session {
     #[must_use]
     pub fn run_with_note(&self) -> Run {
         let mut run = self.run();
-        match self.author_note.as_ref().map(|note| note.to_chapter(run.position).filter(|_| self.is_at_note())) {
-            Some(Some(chapter)) => run.chapters = vec![chapter],
-            Some(None) if run.chapters.len() == 1 => run.chapters.clear(),
-            _ => {}
+        if self.is_at_note()
+            && let Some(chapter) = self.note_chapter()
+        {
+            run.chapters = vec![chapter];
+        } else if self.author_note.is_some() && run.chapters.len() == 1 {
+            run.chapters.clear();
         }
         run
     }

@@ -176,6 +176,12 @@ impl ProtocolSettings {
         }
     }
 
+    /// Whether an observer asks to become a voter by itself, which only KRaft's can.
+    #[must_use]
+    pub const fn has_auto_join(&self) -> bool {
+        matches!(self, Self::KRaft(settings) if settings.auto_join)
+    }
+
     /// Whether reads use leader leases, which assume bounded clock drift.
     #[must_use]
     pub fn has_leases(&self) -> bool {

@@ -3,7 +3,9 @@
 //! Values stay text: the feature that uses a value validates it, so that its error can quote it. Unknown parameters
 //! are kept, because they may belong to the *host*: the site or course platform that serves or embeds the page.
 
+use crate::document::input::single_run;
 use crate::lesson::LessonStart;
+use crate::scenario::{ChosenEnding, POSITION_MAX};
 
 /// The parameters that restore the view of a run.
 pub const VIEW_PARAMETERS: [&str; 6] = ["view", "tab", "list", "spacing", "select", "step"];
@@ -16,11 +18,17 @@ pub const TASKS: &str = "tasks";
 /// The parameter that opens a lesson's chapter partway, at a [beat](crate::lesson::beat::Beat) or at its follow-up
 /// question.
 pub const BEAT: &str = "beat";
-/// The parameter with the position at which the answer to a shared question stops.
-pub const UNTIL: &str = "until";
-/// The parameter that shows a second run beside the first: [`COMPARED_PROTOCOL`], or the link of another run.
+/// The parameter that sets the ending of the question in the fragment. The page reads it, but writes the ending into the
+/// fragment itself.
+const UNTIL: &str = "until";
+/// The parameter that shows a second run beside the first: [`COMPARED_PROTOCOL`], or the link of another run. No run may
+/// reach the host, so such a link follows the fragment.
 pub const COMPARE: &str = "compare";
 pub const COMPARED_PROTOCOL: &str = "protocol";
+/// The value of [`COMPARE`] in the query if the run follows the fragment. It reveals a link that was cut before that run.
+const COMPARED_FRAGMENT: &str = "fragment";
+/// What stands for a fragment that was cut off entirely. It fails the checksum like any other incomplete link.
+const MISSING_FRAGMENT: &str = "1.";
 /// The parameters with the names of two compared branches. The user may have typed those, so they follow the fragment,
 /// which no server sees.
 pub const SIDE_NAMES: [&str; 2] = ["left", "right"];
@@ -104,7 +112,7 @@ impl Parameters {
     fn take_panel_and_comparison(&mut self) -> Vec<(String, String)> {
         let is_ours = |(name, value): &mut (String, String)| match name.as_str() {
             PANEL => PANEL_NAMES.contains(&value.as_str()) || value.starts_with("disks-"),
-            COMPARE => value == COMPARED_PROTOCOL || is_encoded_content(value),
+            COMPARE => [COMPARED_PROTOCOL, COMPARED_FRAGMENT].contains(&value.as_str()) || is_encoded_content(value),
             _ => false,
         };
         self.0.extract_if(.., is_ours).collect()
@@ -248,8 +256,8 @@ pub struct Route {
     pub experiment: Option<String>,
     /// The parameters of *Change a rule*. On any screen but [`Screen::WhatIf`], they stay in `other_parameters`.
     pub rule_change: Parameters,
-    /// How the run is displayed: [`VIEW_PARAMETERS`], [`WHY`], [`NODE`], [`TASKS`], [`BEAT`], [`UNTIL`], [`PANEL`],
-    /// [`COMPARE`] and [`SIDE_NAMES`].
+    /// How the run is displayed: [`VIEW_PARAMETERS`], [`WHY`], [`NODE`], [`TASKS`], [`BEAT`], [`PANEL`], [`COMPARE`]
+    /// and [`SIDE_NAMES`].
     pub view: Parameters,
     /// The visitor's `lang`, `projector` and `embed`, and all unknown parameters, which may belong to the host.
     pub other_parameters: Parameters,
@@ -272,8 +280,10 @@ impl Route {
     pub fn parse(url: &str) -> Self {
         let url = url.replacen(query_prefix(url), "?", 1);
         let (before_fragment, fragment) = url.split_once('#').unwrap_or((&url, ""));
-        let (fragment, after_fragment) =
-            fragment.split_once('&').filter(|_| is_encoded_content(fragment)).unwrap_or((fragment, ""));
+        let (fragment, after_fragment) = match fragment.split_once('&') {
+            Some((run, parameters)) if run.is_empty() || is_encoded_content(run) => (run, parameters),
+            _ => (fragment, ""),
+        };
         let mut query = Parameters::parse(before_fragment.split_once('?').map_or("", |(_, query)| query));
         let (screen, experiment) =
             (query.take("screen").and_then(|name| Screen::from_name(&name)), query.take("experiment"));
@@ -284,7 +294,11 @@ impl Route {
             && (subject.is_practice() || matches!(subject, Subject::Lesson(_) | Subject::Election));
         let mut view = query.take_all(VIEW_PARAMETERS.into_iter().chain([WHY, NODE, TASKS, BEAT, UNTIL]));
         view.0.extend(query.take_panel_and_comparison());
-        view.0.extend(Parameters::parse(after_fragment).take_all(SIDE_NAMES).0);
+        let mut private_parameters = Parameters::parse(after_fragment);
+        if let Some(compared_run) = private_parameters.take(COMPARE).filter(|link| !link.is_empty()) {
+            view.set(COMPARE, Some(compared_run));
+        }
+        view.0.extend(private_parameters.take_all(SIDE_NAMES).0);
         Self {
             subject,
             fragment: if is_foreign_fragment { String::new() } else { fragment.to_owned() },
@@ -296,6 +310,55 @@ impl Route {
         }
     }
 
+    /// Reads a URL that the user opens. A compared run needs the run that it was compared with, and so is never applied
+    /// to one of the user's own.
+    pub fn of_link(url: &str) -> Self {
+        let mut route = Self::parse(url).with_ending_in_fragment();
+        let opens_sandbox = route.subject == Subject::Sandbox && route.screen.is_none();
+        if route.compared_run().is_some() && !is_encoded_content(&route.fragment) {
+            route.view.take(COMPARE);
+            if opens_sandbox {
+                route.set_fragment(MISSING_FRAGMENT);
+            }
+        }
+        route
+    }
+
+    /// Moves the value of [`UNTIL`] into the question in the fragment. A value that is no ending stays, so that it can be
+    /// reported.
+    #[must_use]
+    pub fn with_ending_in_fragment(mut self) -> Self {
+        let ending = match self.view.get(UNTIL).as_deref() {
+            Some("next-leader") => ChosenEnding::NextLeader,
+            Some(text) if let Ok(position) = text.parse() => ChosenEnding::Until(POSITION_MAX.min(position)),
+            _ => return self,
+        };
+        self.view.take(UNTIL);
+        if let Some(mut run) = single_run(&self.fragment)
+            && let [question] = run.chapters.as_mut_slice()
+            && !matches!(ending, ChosenEnding::Until(position) if position <= question.position)
+        {
+            question.ending = Some(ending);
+            self.fragment = run.to_link();
+        }
+        self
+    }
+
+    /// The link of the second run, if the route compares two.
+    fn compared_run(&self) -> Option<String> {
+        self.view.get(COMPARE).filter(|value| value != COMPARED_PROTOCOL)
+    }
+
+    /// The route for the address bar. Without a run of its own, it cannot have a compared one.
+    #[must_use]
+    pub fn to_address(&self) -> Self {
+        let mut address = self.clone();
+        if self.fragment.is_empty() && self.compared_run().is_some() {
+            address.view.take_all(SIDE_NAMES.into_iter().chain([COMPARE]));
+        }
+        address
+    }
+
     pub fn query(&self) -> Parameters {
         let mut query = self.other_parameters.clone();
         self.subject.add_to_query(&mut query);
@@ -305,6 +368,9 @@ impl Route {
         query.set("experiment", self.experiment.as_ref());
         let mut view = self.view.clone();
         view.take_all(SIDE_NAMES);
+        if self.compared_run().is_some() {
+            view.set(COMPARE, Some(COMPARED_FRAGMENT));
+        }
         query.0.extend(self.rule_change.0.iter().cloned().chain(view.0));
         query
     }
@@ -313,12 +379,13 @@ impl Route {
     pub fn to_url(&self, site_url: &str) -> String {
         let with_prefix =
             |prefix: &str, text: &str| if text.is_empty() { String::new() } else { format!("{prefix}{text}") };
-        let mut url = format!("{site_url}{}", with_prefix(query_prefix(site_url), &self.query().encode()));
-        if !self.fragment.is_empty() {
-            let side_names = self.view.clone().take_all(SIDE_NAMES).encode();
-            url = format!("{url}#{}{}", self.fragment, with_prefix("&", &side_names));
-        }
-        url
+        // Names belong to the run in the fragment. The compared run comes last, so that its checksum reveals any cut.
+        let mut private_parameters =
+            self.view.clone().take_all(SIDE_NAMES.into_iter().filter(|_| !self.fragment.is_empty()));
+        private_parameters.set(COMPARE, self.compared_run());
+        let fragment = format!("{}{}", self.fragment, with_prefix("&", &private_parameters.encode()));
+        let query = with_prefix(query_prefix(site_url), &self.query().encode());
+        format!("{site_url}{query}{}", with_prefix("#", &fragment))
     }
 
     /// The route to another subject. It keeps only `other_parameters`, such as the language.

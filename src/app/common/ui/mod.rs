@@ -19,4 +19,5 @@ pub mod recap;
 pub mod retry;
 pub mod select;
 pub mod sentence;
+pub mod text_area;
 pub mod text_field;

@@ -140,6 +140,29 @@ pub fn changed_options(run: &Run, has_changed_rules: bool) -> Option<String> {
     lists.into_iter().filter_map(line).reduce(|first, second| format!("{first}\n{second}"))
 }
 
+/// A setting that is typed as a number: the id of the message that names it, and its value as text.
+pub type Setting = (&'static str, String);
+
+/// The timeouts and the other numbers of a protocol.
+pub fn protocol_numbers(protocol: &ProtocolSettings) -> Vec<Setting> {
+    let milliseconds = |ms: u32| format!("{ms} ms");
+    match protocol {
+        ProtocolSettings::Classic(raft) => vec![
+            ("given-election-timeout", format!("{}–{}", raft.election_min_ms, milliseconds(raft.election_max_ms))),
+            ("given-heartbeat", milliseconds(raft.heartbeat_ms)),
+            ("given-batch", raft.batch.to_string()),
+            ("given-snapshot-interval", raft.snapshot_every.to_string()),
+        ],
+        ProtocolSettings::KRaft(kraft) => vec![
+            ("given-election-timeout", milliseconds(kraft.election_timeout_ms)),
+            ("given-fetch-timeout", milliseconds(kraft.fetch_timeout_ms)),
+            ("given-request-timeout", milliseconds(kraft.request_timeout_ms)),
+            ("given-linger", milliseconds(kraft.linger_ms)),
+            ("given-snapshot-interval", kraft.snapshot_every.to_string()),
+        ],
+    }
+}
+
 /// The options of *Set up* that one run has and another does not, or the other way round.
 pub fn differing_options(original: &Run, other: &Run) -> Vec<RunOption> {
     let options = RunOption::all_of(original.protocol.family()).iter().copied();

@@ -8,7 +8,7 @@ use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::view_state::Overlay;
 use crate::cause::{Inquiry, Investigation, Topic};
 use crate::label;
-use crate::outcome::{NextLeaders, next_leaders};
+use crate::outcome::{NextLeaders, is_leadership_open, next_leaders};
 use crate::report::narration::headline::headline;
 use crate::report::narration::statement::Statement;
 use crate::report::why::remarks::cause_names;
@@ -85,9 +85,9 @@ impl WhyState {
         self.next_leaders.as_ref().map(|(_, leaders)| &**leaders)
     }
 
-    /// Keeps the answer to *Who can become leader?* at the present moment. There is none while a node leads.
+    /// Keeps the answer to *Who can become leader?* at the present moment. There is none while a leader is at work.
     pub fn update_next_leaders(&mut self, session: &Session, overlay: Overlay) {
-        if overlay != Overlay::NextLeader || session.leader().is_some() {
+        if overlay != Overlay::NextLeader || !is_leadership_open(session.sim()) {
             return self.next_leaders = None;
         }
         let digest = session.digests().state;

@@ -13,13 +13,15 @@ use crate::app::panels::sequence::view::content::sequence;
 use crate::app::panels::why::model::{Explanation, WhyMsg};
 use crate::app::panels::why::view::diagram::diagram;
 use crate::app::stage::cluster::view::placement::Point;
+use crate::app::stage::narration::model::caption::CaptionKind;
+use crate::app::stage::narration::ui::answer::caption_heading;
 use crate::app::stage::playback::model::player::PlaybackMsg;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::view_state::Overlay;
 use crate::app::stage::run::ui::PanelContext;
 use crate::cause::{Chain, Inquiry, Link, Topic};
 use crate::label;
-use crate::outcome::{NextLeaders, Outcome};
+use crate::outcome::{NextLeaders, Outcome, is_leadership_open};
 use crate::report::outcomes::next_leader::{NextLeaderText, NodeRow};
 use crate::report::search_target::SearchTarget;
 use crate::report::why::remarks::{cause_names, general_reason, remark};
@@ -155,7 +157,7 @@ fn answer(
                 <Button onclick={on_effect.reform(|_| Effect::Show(Overlay::None))}>{ label!("panel-close") }</Button>
             </p>
             <ul class="questions" aria-label={label!("why-others")}>
-                if inquiry.session().leader().is_none() {
+                if is_leadership_open(inquiry.session().sim()) {
                     <li>
                         <Button kind={ButtonKind::Text} onclick={click_handler(WhyMsg::AskNextLeader, on_why)}>
                             { label!("next-leader-question") }
@@ -182,16 +184,16 @@ pub fn next_leader_panel(
     on_show: &Callback<ShowMe>,
 ) -> Html {
     let NextLeaderText { headline, rows, note } = NextLeaderText::of(session, leaders);
-    let row_item = |NodeRow { node, title, reason, example }| {
-        let msg = example.map(|example| ShowMe::Outcome(Outcome::Winner(node), example));
+    let row_item = |row: NodeRow| {
+        let msg = row.example.map(|example| ShowMe::Outcome(Outcome::Winner(row.node), example));
         html! {
             <li>
                 <span>
-                    <b>{ title.clone() }</b>
-                    { " · " }
-                    { reason }
+                    <b>{ row.title.clone() }</b>
+                    { " " }
+                    { row.details() }
                 </span>
-                { show_me_button(&title, msg, on_show) }
+                { show_me_button(&row.title, msg, on_show) }
             </li>
         }
     };
@@ -202,7 +204,11 @@ pub fn next_leader_panel(
             <p class="title asked">
                 { question.map_or_else(|| label!("next-leader-question"), |question| plain(&question.text, NOTE_CHARS_MAX)) }
             </p>
-            <h1 class="headline" tabindex="-1" data-announce="true">{ headline }</h1>
+            if let Some(text) = run.written_answer() {
+                { caption_heading(&text, CaptionKind::Answer) }
+            } else {
+                <h1 class="headline" tabindex="-1" data-announce="true">{ headline }</h1>
+            }
             <ul class="outcomes">{ for rows.into_iter().map(row_item) }</ul>
             <p class="hint">{ note }</p>
             <p class="do">

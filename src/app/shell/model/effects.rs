@@ -7,7 +7,6 @@ use super::worker::jobs;
 use crate::app::common::model::environment::PageEnvironment;
 use crate::app::common::model::fields::Fields;
 use crate::app::common::model::preferences::Preference;
-use crate::app::panels::share::model::targets::ANSWER_FIELD;
 use crate::app::stage::election::model::{ElectionInput, restart};
 use crate::app::stage::playback::model::player::PlaybackMsg;
 use crate::app::stage::playback::model::round::Round;
@@ -15,7 +14,6 @@ use crate::app::stage::run::model::branch_message::BranchMsg;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::lesson_player::LessonMsg;
 use crate::app::stage::run::model::view_state::{Overlay, ViewMsg};
-use crate::session::Session;
 use crate::text::{Failure, Notice};
 
 /// Makes *Step* and *Back* move by a single event in the protocol view, which shows a run in full detail.
@@ -105,23 +103,18 @@ impl Page {
             }
             Effect::Branches(msg) => self.control().update_branches(msg, environment),
             Effect::Rename(title) => self.control().rename_run(title, environment),
-            Effect::SetNote(note) => {
-                let Some(moment) = self.shareable().map(|shareable| shareable.opening(&self.panels.fields)) else {
-                    return;
-                };
-                self.control().set_note(note, moment, environment);
+            Effect::EditNote(edit) => {
+                let Some(shareable) = self.shareable() else { return };
+                let (note, anchor) = shareable.note_form(&self.panels.fields).edited_note(edit);
+                self.control().set_note(note, anchor, environment);
             }
             Effect::MoveNote => {
                 let Some(shareable) = self.shareable() else { return };
+                let Some(note) = shareable.session.author_note().cloned() else { return };
                 let anchor = shareable.opening(&self.panels.fields).anchor(shareable.session);
-                self.control().set_note_anchor(anchor, environment);
+                self.control().set_note(note, anchor, environment);
             }
             Effect::GoToNote => self.control().go_to_note(),
-            Effect::ChooseAnswer(answer) => match self.session().and_then(Session::note_anchor) {
-                Some(anchor) => self.control().set_note_anchor(anchor.with_answer(answer), environment),
-                // A question that is only passed on is not saved.
-                None => self.panels.fields.set(ANSWER_FIELD.into(), answer.to_string()),
-            },
             Effect::Lesson(LessonMsg::Resume) => self.resume_lesson(environment),
             Effect::Lesson(msg) => {
                 self.view_state.explained = None;
@@ -142,6 +135,7 @@ impl Page {
                 // but saving replaces preferences in the old format, whose filter would otherwise return.
                 let changes_preference = matches!(msg, ViewMsg::ToggleProtocolView | ViewMsg::ToggleTraffic(_))
                     && self.imported_logs.is_none();
+                self.protocol_view.has_opened_by_itself &= !matches!(msg, ViewMsg::ToggleProtocolView);
                 self.view_state.update(msg);
                 if changes_preference {
                     self.preferences.set(Preference::ProtocolView(self.view_state.is_protocol_view), environment);
@@ -155,8 +149,12 @@ impl Page {
             }
             Effect::ShowPane(pane) => self.control().show_pane(pane),
             Effect::SuggestPane(pane) => {
-                self.control().show_pane(Some(pane));
-                self.protocol_view.suggested_pane = Some(pane);
+                if pane != self.protocol_view.pane {
+                    self.control().show_pane(Some(pane));
+                    self.protocol_view.suggested_pane = Some(pane);
+                }
+                self.view_state.is_protocol_view = true;
+                self.protocol_view.has_opened_by_itself = !self.preferences.is_protocol_view;
             }
             Effect::Protocol(msg) => self.protocol_view.update(msg),
             Effect::Maximise(is_maximised) => self.protocol_view.is_maximised = is_maximised,

@@ -5,7 +5,7 @@
 
 use super::page::Page;
 use crate::app::common::model::route::{
-    BEAT, COMPARE, NODE, PANEL, Parameters, Route, SIDE_NAMES, Subject, TASKS, UNTIL, WHY,
+    BEAT, COMPARE, NODE, PANEL, Parameters, Route, SIDE_NAMES, Subject, TASKS, WHY,
 };
 use crate::app::panels::protocol_view::model::url::{restore_view, selection_parameter, view_parameters};
 use crate::app::panels::share::model::targets::{Shareable, Sharing};
@@ -61,6 +61,7 @@ impl Page {
             session,
             view_parameters: self.shared_view(),
             goal_route,
+            is_presenting: self.preferences.is_presenting,
             has_attempt: self.runs.task_attempt().is_some() || has_chosen_nodes,
             walkthrough: self.offered_walkthrough(),
             is_walkthrough_on_screen: self.shared_walkthrough().is_some(),
@@ -82,9 +83,9 @@ impl Page {
         self.view_state.requested_side_names = SIDE_NAMES.map(&get_parameter);
         self.control().go_to_walkthrough_step(get_parameter("step").and_then(|step| step.parse().ok()).unwrap_or(1));
         self.view_state.requested_viewer = get_parameter(NODE);
-        // The sentence of a lesson to show, and where playback stops to answer a shared question.
-        (self.view_state.requested_beat, self.view_state.requested_ending) =
-            (get_parameter(BEAT), get_parameter(UNTIL));
+        self.view_state.requested_beat = get_parameter(BEAT);
+        // A question opens again in the new view, which may be one that it hides.
+        self.view_state.question_ending = None;
         // Rebuild the scenes for the new view.
         self.project();
     }

@@ -16,7 +16,6 @@ use crate::app::places::lessons::model::search::Target;
 use crate::app::places::what_if::model::proposal::Proposal;
 use crate::app::places::what_if::model::state::WhatIfMsg;
 use crate::app::stage::playback::model::player::PlaybackState;
-use crate::app::stage::run::model::ending::Ending;
 use crate::app::stage::run::model::lesson_player::LessonMsg;
 use crate::app::stage::run::model::protocol_view::Pane;
 use crate::app::stage::run::model::view_state::{Overlay, ViewMsg};
@@ -186,18 +185,17 @@ impl Page {
             compared_run: self.compared_run.take(),
             scheduled_us: self.schedule_at_us.take(),
             viewpoint: self.view_state.viewpoint.take(),
-            until_parameter: self.view_state.question_ending.take().and_then(Ending::until_parameter),
             tools: self.view_state.tools,
         }
     }
 
     fn restore_set_aside(
         &mut self,
-        SetAside { fragment, panels, compared_run, scheduled_us, viewpoint, until_parameter: ending, tools, .. }: SetAside,
+        SetAside { fragment, panels, compared_run, scheduled_us, viewpoint, tools, .. }: SetAside,
     ) {
         self.runs.route.set_fragment(&fragment);
         self.view_state.show(panels.overlay);
-        (self.view_state.requested_ending, self.view_state.tools) = (ending, tools);
+        self.view_state.tools = tools;
         self.view_state.viewpoint = viewpoint.or(self.view_state.viewpoint);
         (self.panels, self.compared_run, self.schedule_at_us) =
             (panels, compared_run.or(self.compared_run.take()), scheduled_us);

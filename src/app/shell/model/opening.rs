@@ -106,7 +106,7 @@ impl Page {
 
     pub(crate) fn begin_run(&mut self, run: Run, environment: &mut dyn PageEnvironment) {
         let (generation_before, task_session) = (self.runs.generation(), self.runs.task_attempt().cloned());
-        self.notice = Some(self.runs.start(run, environment));
+        self.notice = self.runs.start(run, environment);
         if self.runs.generation() != generation_before {
             self.leave_previous_run(task_session, environment);
         }
@@ -178,9 +178,8 @@ impl Page {
             (CheckLogsMsg::TakeOver, Some(imported_logs)) => match imported_logs.take_over() {
                 Ok(Some(Simulation { session, remarks })) => {
                     self.clear_stage(environment);
-                    self.runs.begin(session, environment);
+                    self.notice = self.runs.begin(session, environment);
                     self.simulated_log = Some(SimulatedLog { generation: self.runs.generation(), remarks });
-                    self.notice = self.runs.warning().or(Some(Notice::Replaced));
                 }
                 Ok(None) => {}
                 Err(error) => self.notice = Some(Notice::CannotOpen(error.into())),

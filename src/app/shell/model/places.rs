@@ -55,8 +55,6 @@ pub struct SetAside {
     pub scheduled_us: Option<u64>,
     /// Set if the user was seeing the run as one node sees it.
     pub viewpoint: Option<Viewpoint>,
-    /// The URL parameter `until`, which says where playback stops to answer a shared run's question.
-    pub until_parameter: Option<String>,
     pub tools: Tools,
 }
 

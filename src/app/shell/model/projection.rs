@@ -13,6 +13,7 @@ use crate::app::stage::run::model::comparison::ComparedRun;
 use crate::app::stage::run::model::protocol_view::Pane;
 use crate::app::stage::run::model::view_state::Overlay;
 use crate::app::stage::run::model::view_state::Tools;
+use crate::lesson::Course;
 
 impl Page {
     /// Rebuilds the text of the scene after a change of language.
@@ -29,6 +30,7 @@ impl Page {
     pub(crate) fn project(&mut self) {
         if self.session().is_some() {
             self.sync_features();
+            self.sync_initial_values();
             if let Some((session, compared_run)) = self.runs.session().zip(self.compared_run.as_mut()) {
                 compared_run.keep_up_with(session);
             }
@@ -126,6 +128,14 @@ impl Page {
         let (generation, _) = self.runs.generation();
         self.mode_comparison.follow(self.runs.session().filter(|_| pane == Some(Pane::Modes)), generation);
         self.control().check_attempt();
+    }
+
+    /// A run can enter a lesson, as a stored attempt does, or leave it for the sandbox.
+    fn sync_initial_values(&mut self) {
+        let are_meaningful = self.lesson_player.course().is_some_and(Course::refers_to_initial_values);
+        if let Some(session) = self.runs.session_mut() {
+            session.set_meaningful_initial_values(are_meaningful);
+        }
     }
 
     /// Only the simple view of the whole cluster, on the full page, is arranged for a reader.

@@ -8,6 +8,7 @@ use super::source::interface::Source;
 use crate::app::common::model::route::Route;
 use crate::app::panels::protocol_view::model::contents::Widths;
 use crate::app::panels::protocol_view::model::workspace::Arrangement;
+use crate::app::panels::share::model::answers::AnswerPreview;
 use crate::app::stage::callout::view::content::Callout;
 use crate::app::stage::cluster::view::arrows::{DETAILED_NODES_MAX, MessageDetails};
 use crate::app::stage::cluster::view::bands::Band;
@@ -29,7 +30,7 @@ use crate::app::stage::run::model::protocol_view::Pane;
 use crate::app::stage::run::model::view_state::Overlay;
 use crate::label;
 use crate::raft::ReplicaSet;
-use crate::scenario::Chapter;
+use crate::scenario::{Chapter, ChosenEnding};
 use crate::session::{NoteAnchor, Session};
 use std::rc::Rc;
 
@@ -138,6 +139,20 @@ pub struct SlideText {
 }
 
 impl SlideText {
+    /// The answer that is on screen, to a shared question or to *Who can become leader?*.
+    fn of_answer(run: RunContext<'_>, session: &Session) -> Option<Self> {
+        let question = run.whole_question().filter(|_| run.is_at_question_ending() || run.shows_next_leader_answer());
+        let (question, ending) = match question {
+            Some(question) if run.is_at_question_ending() => (question, ChosenEnding::Until(session.position())),
+            question if run.shows_next_leaders() => (question.unwrap_or_default(), ChosenEnding::NextLeader),
+            _ => return None,
+        };
+        let AnswerPreview { headline, explanation, is_written, evidence } =
+            AnswerPreview::of(session, &question, ending);
+        let body = if is_written { label!("answer-by-author") } else { explanation };
+        Some(Self { headline, body, recap: [evidence.steps, evidence.undecided].concat(), choices: Vec::new() })
+    }
+
     fn of(source: &dyn Source, names: &[String]) -> Self {
         let narration = source.narration().unwrap_or_default();
         let Some(card) = source.chapter_card(&narration) else {
@@ -207,15 +222,16 @@ pub struct Slide {
 /// The note or the question of this moment. It is restated for the present position, so that a video has it in every
 /// frame that leads up to it.
 fn present_question(page: &Page, session: &Session) -> Option<LiveQuestion> {
-    if page.lesson_player.course().is_some() {
+    let run = page.context();
+    if page.lesson_player.course().is_some() || run.is_at_question_ending() || run.shows_next_leaders() {
         return None;
     }
     let position = session.position();
-    let unanswered = page.context().asked_question().filter(|question| question.position >= position);
+    let unanswered = run.asked_question().filter(|question| question.position >= position);
     let leads_to_note = |anchor: NoteAnchor| anchor.branch == session.branch() && position < anchor.position;
     let has_note = session.is_at_note() || page.recording.is_active && session.note_anchor().is_some_and(leads_to_note);
     let chapter = match session.author_note() {
-        Some(note) => note.to_chapter(position).filter(|_| has_note)?,
+        Some(_) => session.note_chapter().filter(|_| has_note)?,
         None => unanswered?.clone(),
     };
     let moment = ExactMoment::of(session);
@@ -245,7 +261,7 @@ impl Slide {
             return Some(Self { text, ..slide });
         }
         let mut view_state = page.view_state.clone();
-        view_state.live_question = Some(question);
+        (view_state.live_question, view_state.question_ending) = (Some(question), None);
         let unanswered = RunContext {
             view_state: &view_state,
             playback: &PlaybackState::default(),
@@ -265,12 +281,12 @@ impl Slide {
         };
         let compared = ComparedSide::of(page, run, &*source, table_space);
         // Each of two runs has its headline above its picture.
-        let text = match compared.as_ref().filter(|_| !run.has_open_question()) {
+        let text = match compared.as_ref().filter(|_| !run.has_open_question() && run.written_answer().is_none()) {
             Some(ComparedSide { names: [first, second], .. }) => {
                 let headline = label!("comparison-title", first = first.as_str(), second = second.as_str());
                 SlideText { headline, ..SlideText::default() }
             }
-            None => SlideText::of(&*source, session.names()),
+            None => SlideText::of_answer(run, session).unwrap_or_else(|| SlideText::of(&*source, session.names())),
         };
         Some(Self {
             layout,

@@ -27,7 +27,7 @@ use crate::app::stage::chapter::model::card::title;
 use crate::app::stage::chapter::model::content::Card;
 use crate::app::stage::chapter::ui::show_card;
 use crate::app::stage::election;
-use crate::app::stage::narration::model::caption::note_text;
+use crate::app::stage::narration::model::caption::{CaptionKind, note_text};
 use crate::app::stage::narration::ui::summary;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::view_state::Overlay;
@@ -104,7 +104,7 @@ fn card_or_narration(
         && page.lesson_player.has_left()
         && !matches!(page.notice, Some(Notice::LessonOver | Notice::LeftLesson));
     let caption = source.caption();
-    let has_note = caption.as_ref().is_some_and(|caption| caption.is_note);
+    let has_note = caption.as_ref().is_some_and(|caption| caption.kind == CaptionKind::Note);
     let texts = summary::Texts {
         title: if has_note { label!("page-note") } else { title(run, session) },
         caption,
@@ -173,7 +173,7 @@ fn current_panel(page: &Page, omissions: Omissions, callbacks: &Callbacks) -> Op
                 context,
                 page.sharing()?,
                 omissions.panel_body,
-                page.preferences.is_presenting,
+                callbacks.notice(page),
                 page.offered_walkthrough().map(|content| SharedWalkthrough {
                     content: content.clone(),
                     step_count: step_count(content, &page.lesson_tracker.lessons),
@@ -210,15 +210,18 @@ pub fn sidebar(
     let panel_key = format!("{:?}", page.view_state.overlay());
     // Most panels open in a drawer, which then also shows the notice. The others take the place of the narration.
     let (drawer, inline_panel, notice) = match current_panel(page, omissions, callbacks) {
-        Some(panel) if has_drawer(page) => (
-            html! { <section class="words drawer" key={panel_key.clone()}>{ panel }{ notice }</section> },
-            None,
-            Html::default(),
-        ),
+        Some(panel) if has_drawer(page) => {
+            // *Share* has a place for the notice, where it covers no button.
+            let is_sharing_run = page.view_state.overlay() == Overlay::Share && page.shared_table().is_none();
+            let notice = (!is_sharing_run).then_some(notice);
+            let drawer = html! { <section class="words drawer" key={panel_key.clone()}>{ panel }{ notice }</section> };
+            (drawer, None, Html::default())
+        }
         panel => (Html::default(), panel, notice),
     };
     let panel_key = if inline_panel.is_some() { panel_key } else { String::new() };
     let note_above_panel = page.context().shown_note().filter(|_| inline_panel.is_some()).map(note_text);
+    let lists_givens = inline_panel.is_none() && page.context().shown_question().is_some();
     let step_list = (inline_panel.is_none() && page.runs.progress().is_none()).then_some(step_list);
     let content = match (page.runs.progress(), page.runs.current()) {
         (Some(progress), _) => replay_progress(progress, &on_runs_msg),
@@ -237,8 +240,9 @@ pub fn sidebar(
         page.author.is_active && page.walkthrough().is_none_or(|walkthrough| *walkthrough == page.author.draft);
     let can_add_step = page.walkthrough().is_none();
     let on_author_msg = callbacks.page.reform(PageMsg::Walkthrough);
-    let sandbox_session =
-        page.session().filter(|_| !page.view_state.is_setting_up() && page.lesson_player.course().is_none());
+    // An open question lists the changed rules itself.
+    let warns_of_rules = !page.view_state.is_setting_up() && page.lesson_player.course().is_none() && !lists_givens;
+    let sandbox_session = page.session().filter(|_| warns_of_rules);
     let quotation = page.callout.as_ref().map(Callout::quotation);
     let inline_callout = if omissions.callout { None } else { page.callout.as_ref() };
     html! {

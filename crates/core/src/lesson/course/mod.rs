@@ -357,12 +357,24 @@ impl Course {
     /// The run at the start of the chapter.
     #[must_use]
     pub fn open(&self) -> Option<Session> {
-        replay(self.run(), self.begins())
+        self.replay_link(self.run(), self.begins())
+    }
+
+    /// Whether the text can refer to the values in the run's initial logs. A lesson's can, but nobody has chosen the
+    /// values in a user's own step or goal.
+    pub fn refers_to_initial_values(&self) -> bool {
+        self.walkthrough_step().is_none() && !self.is_standalone_goal()
+    }
+
+    fn replay_link(&self, link: &str, position: u64) -> Option<Session> {
+        let mut session = replay(link, position)?;
+        session.set_meaningful_initial_values(self.refers_to_initial_values());
+        Some(session)
     }
 
     /// The start of the run with which the chapter compares its own.
     pub fn paired_run(&self) -> Option<Session> {
-        replay(&self.current_step().next_run_link, 0)
+        self.replay_link(&self.current_step().next_run_link, 0)
     }
 
     /// The chapter's run, as the fragment of a link.

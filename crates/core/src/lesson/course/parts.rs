@@ -5,9 +5,10 @@
 
 use super::step::{Origin, Prompt, Step};
 use super::{Course, Source};
-use crate::lesson::walkthrough::{self, LINE_MAX, NOTE_MAX, Walkthrough};
+use crate::lesson::walkthrough::{self, LINE_MAX, Walkthrough};
 use crate::lesson::{ChapterWording, Lesson, LessonStart};
-use crate::scenario::{Run, plain};
+use crate::scenario::{Run, plain, plain_lines};
+use crate::session::NOTE_CHARS_MAX;
 use std::ops::Range;
 
 impl Course {
@@ -105,7 +106,7 @@ fn included_steps(reference: &walkthrough::Step, lessons: &[Lesson]) -> Vec<Step
 
 /// Converts a moment with the author's note, question or goal. `None` if its link is invalid.
 fn authored_step(step: &walkthrough::Step) -> Option<Step> {
-    let sanitize = |text: &str| text.trim().lines().map(|line| plain(line, NOTE_MAX)).collect::<Vec<_>>().join("\n");
+    let sanitize = |text: &str| plain_lines(text, NOTE_CHARS_MAX);
     let choices = step.options().map(|(_, choice)| plain(choice, LINE_MAX)).collect();
     // `then` is the text that follows the answer.
     let mut wording = ChapterWording { choices, then: sanitize(&step.explanation), ..ChapterWording::default() };

@@ -18,7 +18,7 @@ use crate::raft::{
     ClientSettings, ExecutorMode, Family, MemberChange, ProtocolSettings, REPLICAS_MAX, ReplicaId, ReplicaSet, Rule,
     StateEdit, StateMachineRequest, Timer, TimerKind,
 };
-use crate::scenario::run::{Chapter, Run, Start};
+use crate::scenario::run::{Chapter, ChosenEnding, Run, Start};
 use crate::scenario::validate::{Code, InputError, START_RECORDS_MAX};
 use crate::sim::{
     CLIENTS_MAX, ClientOptions, ClientTimer, Command, DiskSettings, Durations, EventName, Extensions, FlightName,
@@ -837,12 +837,17 @@ pub(in crate::scenario) fn run_out(run: &Run) -> wire::Scenario {
         wire::Placed { step: Big(step), tasks, at_us: Big(at_us), command, is_planned, check }
     };
     let plan = |&Plan { at_us, command }: &Plan| wire::Plan { at_us: Big(at_us), command: command_out(command) };
-    let chapter = |Chapter { position, text, choices, right, hides_answer }: &Chapter| wire::Chapter {
+    let chapter = |Chapter { position, text, choices, right, hides_answer, answer, ending }: &Chapter| wire::Chapter {
         position: Big(*position),
         text: text.clone(),
         choices: choices.clone(),
         right: *right,
         hides_answer: *hides_answer,
+        answer: answer.clone(),
+        ending: ending.map(|ending| match ending {
+            ChosenEnding::Until(position) => wire::Ending::Until(Big(position)),
+            ChosenEnding::NextLeader => wire::Ending::NextLeader,
+        }),
     };
     wire::Scenario {
         format: FORMAT,
@@ -913,6 +918,11 @@ pub(in crate::scenario) fn run_in(scenario: wire::Scenario) -> Result<Run, Input
         choices: chapter.choices,
         right: chapter.right,
         hides_answer: chapter.hides_answer,
+        answer: chapter.answer,
+        ending: chapter.ending.map(|ending| match ending {
+            wire::Ending::Until(position) => ChosenEnding::Until(position.0),
+            wire::Ending::NextLeader => ChosenEnding::NextLeader,
+        }),
     };
     let start = |(index, start): (usize, &wire::Start)| start_in(&format!("starts[{index}]"), start);
     let mut extensions = Extensions::default();

@@ -4,8 +4,8 @@
 //! `docs/reference/link-format.md` specifies every byte. The first byte says whether the rest is deflated, which is
 //! done only if it saves space.
 //!
-//! The layout is frozen, and so are the `wire` types that it embeds: `Links`, `RaftClient`, `Start`, `Command` and
-//! `Flight`.
+//! The layout is frozen, and so are the `wire` types that it embeds: `Links`, `RaftClient`, `Start`, `Command`,
+//! `Flight` and `Ending`.
 
 use super::before_1_0::upgrade_link;
 use super::bounds::at_most;
@@ -209,6 +209,10 @@ enum Section {
     ReserveNodes(u8),
     /// The index of each chapter that says whether it hides its answer, and whether it does.
     HidesAnswer(#[serde(deserialize_with = "at_most::<1_000, _, _>")] Vec<(u32, bool)>),
+    /// The index of each chapter with an answer in its author's words, and that answer.
+    Answers(#[serde(deserialize_with = "at_most::<1_000, _, _>")] Vec<(u32, String)>),
+    /// The index of each chapter with a chosen ending, and that ending.
+    Endings(#[serde(deserialize_with = "at_most::<1_000, _, _>")] Vec<(u32, wire::Ending)>),
 }
 
 impl Section {
@@ -227,6 +231,8 @@ impl Section {
             Self::Disk(_) => 10,
             Self::ReserveNodes(_) => 11,
             Self::HidesAnswer(_) => 12,
+            Self::Answers(_) => 13,
+            Self::Endings(_) => 14,
         }
     }
 }
@@ -287,6 +293,11 @@ fn running_sums(differences: &[u64]) -> impl Iterator<Item = u64> {
 
 fn index_u32(index: usize) -> u32 {
     u32::try_from(index).unwrap_or(u32::MAX)
+}
+
+/// An optional field of the chapters: the index of each chapter that has it, and its value.
+fn chapter_column<T>(chapters: &[wire::Chapter], field: fn(&wire::Chapter) -> Option<T>) -> Vec<(u32, T)> {
+    (0..).zip(chapters).filter_map(|(index, chapter)| Some((index, field(chapter)?))).collect()
 }
 
 fn split_into_columns(commands: Vec<wire::Placed>) -> Commands {
@@ -384,13 +395,10 @@ fn into_layout(scenario: wire::Scenario) -> Layout {
     let plan_time_deltas = deltas(plans.iter().map(|plan| plan.at_us.0));
     let planned_commands = plans.into_iter().map(|plan| plan.command).collect();
     add_if(!plan_time_deltas.is_empty(), Section::Plans(Plans { times: plan_time_deltas, commands: planned_commands }));
-    let correct_choices: Vec<(u32, u8)> =
-        chapters.iter().enumerate().filter_map(|(index, chapter)| Some((index_u32(index), chapter.right?))).collect();
-    let hiding_choices: Vec<(u32, bool)> = chapters
-        .iter()
-        .enumerate()
-        .filter_map(|(index, chapter)| Some((index_u32(index), chapter.hides_answer?)))
-        .collect();
+    let correct_choices = chapter_column(&chapters, |chapter| chapter.right);
+    let hiding_choices = chapter_column(&chapters, |chapter| chapter.hides_answer);
+    let answers = chapter_column(&chapters, |chapter| (!chapter.answer.is_empty()).then(|| chapter.answer.clone()));
+    let endings = chapter_column(&chapters, |chapter| chapter.ending.clone());
     let chapter =
         |chapter: wire::Chapter| Chapter { position: chapter.position.0, text: chapter.text, choices: chapter.choices };
     add_if(!chapters.is_empty(), Section::Chapters(chapters.into_iter().map(chapter).collect()));
@@ -402,6 +410,8 @@ fn into_layout(scenario: wire::Scenario) -> Layout {
     add_if(!disk.is_default(), Section::Disk(DiskOption::of(&disk)));
     add_if(reserve_nodes > 0, Section::ReserveNodes(reserve_nodes));
     add_if(!hiding_choices.is_empty(), Section::HidesAnswer(hiding_choices));
+    add_if(!answers.is_empty(), Section::Answers(answers));
+    add_if(!endings.is_empty(), Section::Endings(endings));
     let protocol = match protocol {
         wire::Protocol::Kraft(kraft) => Protocol::Kraft(KRaftOption::of(&kraft), KRaftRule::of(&kraft.rules)),
         wire::Protocol::Classic(classic) => {
@@ -446,6 +456,8 @@ fn into_scenario(layout: Layout) -> Option<wire::Scenario> {
     };
     let mut correct_choices = Vec::new();
     let mut hiding_choices = Vec::new();
+    let mut answers = Vec::new();
+    let mut endings = Vec::new();
     for section in layout.sections {
         match section {
             Section::Title(title) => scenario.title = title,
@@ -468,6 +480,8 @@ fn into_scenario(layout: Layout) -> Option<wire::Scenario> {
                     choices,
                     right: None,
                     hides_answer: None,
+                    answer: String::new(),
+                    ending: None,
                 };
                 scenario.chapters = chapters.into_iter().map(chapter).collect();
             }
@@ -475,6 +489,8 @@ fn into_scenario(layout: Layout) -> Option<wire::Scenario> {
             Section::ReserveNodes(count) => scenario.reserve_nodes = count,
             Section::Right(choices) => correct_choices = choices,
             Section::HidesAnswer(choices) => hiding_choices = choices,
+            Section::Answers(column) => answers = column,
+            Section::Endings(column) => endings = column,
             Section::Moment { position, tasks, playhead_us, digest } => {
                 let (position, playhead_us) = (Big(position), Big(playhead_us));
                 scenario.view = wire::View { position, tasks, playhead_us, digest };
@@ -486,6 +502,12 @@ fn into_scenario(layout: Layout) -> Option<wire::Scenario> {
     }
     for (chapter_index, hides_answer) in hiding_choices {
         scenario.chapters.get_mut(chapter_index as usize)?.hides_answer = Some(hides_answer);
+    }
+    for (chapter_index, answer) in answers {
+        scenario.chapters.get_mut(chapter_index as usize)?.answer = answer;
+    }
+    for (chapter_index, ending) in endings {
+        scenario.chapters.get_mut(chapter_index as usize)?.ending = Some(ending);
     }
     Some(scenario)
 }

@@ -1033,9 +1033,28 @@ pub struct Chapter {
     /// The index of the correct choice, from 0.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub right: Option<u8>,
-    /// Whether the text is a question, whose answer is hidden at first. By default, a question mark makes it one.
+    /// Whether the text is a question, whose answer is hidden at first. By default, an answer or a question mark makes
+    /// it one.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub hides_answer: Option<bool>,
+    /// The author's answer to the question, as plain text. Without it, the page generates one.
+    #[serde(default, skip_serializing_if = "String::is_empty")]
+    pub answer: String,
+    /// Where the answer ends. Without it, the run plays until a result is visible.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub ending: Option<Ending>,
+}
+
+/// Where the answer to a question ends.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+#[cfg_attr(all(feature = "typescript", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
+#[serde(rename_all = "snake_case")]
+pub enum Ending {
+    /// The run plays to this position. If that is the position of the question, nothing plays.
+    Until(Big),
+    /// The run stays at the question, and the page says who can become leader.
+    NextLeader,
 }
 
 /// The moment at which the run opens.

@@ -4,7 +4,7 @@
 use crate::label;
 use crate::raft::checks::RuleName;
 use crate::raft::{
-    AnyKind, MessageSummary, Payload, Records, Replica, ReplicaId, RoleKind, Rpc, Status, Value, Verdict,
+    AnyKind, Entry, MessageSummary, Payload, Records, Replica, ReplicaId, RoleKind, Rpc, Status, Value, Verdict,
 };
 use crate::report::values::format_value;
 use crate::report::wording::{self, language};
@@ -208,9 +208,11 @@ impl Arrival<'_> {
 
     fn entries_row(&self, records: Option<&Records>) -> Comparison {
         let terminology = wording::words(self.session);
+        let is_initial =
+            |entry: &Entry| records.is_some_and(|records| self.session.has_invented_value(records.base(), entry.epoch));
         let message_value = match records.map_or(&[][..], Records::entries) {
             [] => label!("value-none"),
-            [entry] if matches!(entry.payload, Payload::Set { .. } | Payload::NoOp) => {
+            [entry] if matches!(entry.payload, Payload::Set { .. } | Payload::NoOp) && !is_initial(entry) => {
                 language().short_payload(entry.payload)
             }
             entries => label!(

@@ -16,7 +16,7 @@ use crate::app::stage::run::model::view_state::Tools;
 use crate::app::stage::run::model::view_state::{Overlay, Tab, ViewMsg, ViewState};
 use crate::raft::ReplicaId;
 use crate::report::wording;
-use crate::session::{ChosenAnswer, Session};
+use crate::session::Session;
 use crate::sim::client_id;
 
 /// Ends the value of `select` if the inspector's details are unfolded.
@@ -75,7 +75,8 @@ pub(crate) fn ignored_parameters(read_parameter: impl Fn(&str) -> Option<String>
         "spacing" => value == "time",
         "why" => parse_question(value).is_some(),
         "step" => value.parse::<u64>().is_ok(),
-        "until" => ChosenAnswer::parse(value).is_some(),
+        // A valid value has become part of the question in the fragment.
+        "until" => false,
         "beat" => BeatParameter::parse(value).is_some(),
         "seed" => read_parameter("practice").is_some(),
         "answers" => value == "off" && read_parameter("lesson").is_some(),
@@ -143,6 +144,7 @@ pub fn restore_view(
     view_state.tab = if has_value("list", "history") { Tab::Events } else { Tab::Next };
     protocol_view.pane =
         PANE_NAMES.iter().find(|(_, name)| has_value("tab", name)).map(|&(pane, _)| pane).unwrap_or_default();
+    protocol_view.has_opened_by_itself = false;
     protocol_view.spacing = if has_value("spacing", "time") { Spacing::ByTime } else { Spacing::ByEvent };
     protocol_view.requested_selection = read_parameter("select");
     protocol_view.requested_task_node = read_parameter(TASKS);

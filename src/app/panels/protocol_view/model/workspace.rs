@@ -31,7 +31,7 @@ impl Arrangement {
         match self {
             Self::Simple(only_pane) => only_pane == Some(pane),
             // Who can win and which entries are safe depend on the logs, so the table stays beside those panes.
-            Self::Tabs(tab) => tab == pane || pane == Pane::State && matches!(tab, Pane::Election | Pane::Entries),
+            Self::Tabs(tab) => tab == pane || pane == Pane::State && tab.is_prediction(),
             Self::TallTab(tab) => tab == pane,
             Self::Workspace(tab) => tab == pane || pane == Pane::State,
         }

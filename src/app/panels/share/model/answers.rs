@@ -1,23 +1,24 @@
-//! A shared link can ask its reader a question, and then give the answer. This lists the answers from which the author
-//! can choose, and shows the chosen one in the words that the reader will get.
+//! A shared link can ask its reader a question, and then give the answer. This lists the endings from which the author
+//! can choose, and shows the answer in the words that the reader will get.
 
 use crate::app::stage::narration::view::answer::Answer;
-use crate::app::stage::narration::view::answer_lines::answer_lines;
+use crate::app::stage::narration::view::answer_lines::{Evidence, step_name};
 use crate::app::stage::run::model::ending::{default_ending, main_results};
+use crate::app::stage::run::model::question::written_answer;
 use crate::label;
-use crate::outcome::next_leaders;
-use crate::report::outcomes::next_leader::NextLeaderText;
-use crate::report::wording::{self, language};
-use crate::scenario::Chapter;
-use crate::session::{ChosenAnswer, Session};
+use crate::outcome::{is_leadership_open, next_leaders};
+use crate::report::outcomes::next_leader::{NextLeaderText, NodeRow};
+use crate::report::wording;
+use crate::scenario::{Chapter, ChosenEnding};
+use crate::session::Session;
 use std::collections::BTreeSet;
 
 /// How many of the results after the question are offered.
 const RESULTS_MAX: usize = 5;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct AnswerOption {
-    pub answer: ChosenAnswer,
+pub struct EndingOption {
+    pub ending: ChosenEnding,
     pub text: String,
 }
 
@@ -26,72 +27,96 @@ pub struct AnswerOption {
 pub struct AnswerPreview {
     pub headline: String,
     pub explanation: String,
-    pub results: Vec<String>,
+    /// Whether the headline is the author's own answer.
+    pub is_written: bool,
+    pub evidence: Evidence,
 }
 
 impl AnswerPreview {
-    /// `session` is at the question.
-    fn of(session: &Session, answer: ChosenAnswer) -> Self {
-        let ChosenAnswer::Until(ending) = answer else {
-            let NextLeaderText { headline, rows, .. } = NextLeaderText::of(session, &next_leaders(session));
-            let results = rows.into_iter().map(|row| format!("{} · {}", row.title, row.reason)).collect();
-            return Self { headline, explanation: String::new(), results };
+    /// `session` is at the question, or already at the ending.
+    pub fn of(session: &Session, question: &Chapter, ending: ChosenEnding) -> Self {
+        let generated = match ending {
+            ChosenEnding::Until(position) => Self::after_playback(session, question.position, position),
+            ChosenEnding::NextLeader => Self::of_next_leaders(session),
         };
-        let mut future = session.clone();
-        future.seek(ending);
-        let Answer { headline, explanation, .. } = Answer::at(&future, session.position());
-        let [headline, explanation] = [headline, explanation].map(|sentence| wording::plain(&future, &sentence));
-        Self { headline, explanation, results: answer_lines(&future, session.position()) }
+        match written_answer(question) {
+            Some(headline) => Self { headline, explanation: String::new(), is_written: true, ..generated },
+            None => generated,
+        }
     }
+
+    fn after_playback(session: &Session, question_position: u64, ending_position: u64) -> Self {
+        let mut future = session.clone();
+        if ending_position > future.position() {
+            future.seek(ending_position);
+        }
+        let Answer { headline, explanation, .. } = Answer::at(&future, question_position);
+        let [headline, explanation] = [headline, explanation].map(|sentence| wording::plain(&future, &sentence));
+        Self { headline, explanation, is_written: false, evidence: Evidence::since(&future, question_position) }
+    }
+
+    fn of_next_leaders(session: &Session) -> Self {
+        let NextLeaderText { headline, rows, .. } = NextLeaderText::of(session, &next_leaders(session));
+        let evidence = Evidence { steps: rows.iter().map(NodeRow::line).collect(), undecided: Vec::new() };
+        Self { headline, explanation: String::new(), is_written: false, evidence }
+    }
+}
+
+/// Names each ending by its step. Steps with the same name are told apart by their event numbers.
+fn playback_options(session: &Session, positions: impl Iterator<Item = u64>) -> Vec<EndingOption> {
+    let mut future = session.clone();
+    let name_step = |position| {
+        future.seek(position);
+        (position, step_name(&future))
+    };
+    let steps: Vec<(u64, String)> = positions.map(name_step).collect();
+    let option = |(position, step): &(u64, String)| {
+        let is_ambiguous = steps.iter().filter(|(_, other_step)| other_step == step).count() > 1;
+        let message_id = if is_ambiguous { "share-ending-at-event" } else { "share-ending" };
+        let text = label!(message_id, step = step.as_str(), event = *position);
+        EndingOption { ending: ChosenEnding::Until(*position), text }
+    };
+    steps.iter().map(option).collect()
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Answers {
-    pub options: Vec<AnswerOption>,
+    pub options: Vec<EndingOption>,
     pub selected_index: usize,
     pub preview: AnswerPreview,
-    /// The ending of a link that names none.
-    default_position: Option<u64>,
 }
 
 impl Answers {
-    /// `session` is at the question. `None` for a note that no result follows.
-    pub fn of(session: &Session, question: &Chapter, chosen: Option<ChosenAnswer>) -> Option<Self> {
+    /// `session` is at the question, and `shown_position` is a later moment of its branch that the author has on screen.
+    /// `None` for a note that no result follows.
+    pub fn of(session: &Session, question: &Chapter, shown_position: Option<u64>) -> Option<Self> {
+        let is_question = question.is_question();
         let default_position = default_ending(session, question);
-        let offers_next_leader = question.is_question() && session.leader().is_none();
-        let chosen = chosen.filter(|&answer| match answer {
-            ChosenAnswer::Until(position) => position > question.position,
-            ChosenAnswer::NextLeader => offers_next_leader,
+        let chosen = question.ending.filter(|&ending| match ending {
+            ChosenEnding::Until(position) => is_question || position > question.position,
+            ChosenEnding::NextLeader => is_question,
         });
-        let selected = chosen.or(default_position.map(ChosenAnswer::Until))?;
+        let selected = chosen.or(default_position.map(ChosenEnding::Until))?;
 
-        // The end of the recorded run is offered too, so that the author can choose any moment by playing to it.
+        let mut options = Vec::new();
+        if is_question {
+            let ending = ChosenEnding::Until(question.position);
+            options.push(EndingOption { ending, text: label!("share-ending-none") });
+        }
+        if is_question && is_leadership_open(session.sim()) || selected == ChosenEnding::NextLeader {
+            options.push(EndingOption { ending: ChosenEnding::NextLeader, text: label!("next-leader-question") });
+        }
         let mut positions: BTreeSet<u64> = main_results(session, question.position).take(RESULTS_MAX).collect();
-        positions.extend(default_position.into_iter().chain([session.length()]));
-        if let ChosenAnswer::Until(position) = selected {
+        positions.extend([default_position, shown_position, Some(session.length())].into_iter().flatten());
+        if let ChosenEnding::Until(position) = selected {
             positions.insert(position);
         }
-        let mut future = session.clone();
-        let ending_option = |position| {
-            future.seek(position);
-            let result = wording::plain(&future, &Answer::at(&future, question.position).headline);
-            let text = label!("share-answer-until", time = language().time(future.playhead_us()), result = result);
-            AnswerOption { answer: ChosenAnswer::Until(position), text }
-        };
-        let next_leader_option = offers_next_leader
-            .then(|| AnswerOption { answer: ChosenAnswer::NextLeader, text: label!("next-leader-question") });
-        let endings = positions.into_iter().filter(|&position| position > question.position).map(ending_option);
-        let options: Vec<_> = next_leader_option.into_iter().chain(endings).collect();
-        let selected_index = options.iter().position(|option| option.answer == selected)?;
-        Some(Self { options, selected_index, preview: AnswerPreview::of(session, selected), default_position })
+        options.extend(playback_options(session, positions.range(question.position + 1..).copied()));
+        let selected_index = options.iter().position(|option| option.ending == selected)?;
+        Some(Self { options, selected_index, preview: AnswerPreview::of(session, question, selected) })
     }
 
-    pub fn selected(&self) -> ChosenAnswer {
-        self.options[self.selected_index].answer
-    }
-
-    /// The value of the URL parameter `until`; `None` for the default answer.
-    pub fn until_parameter(&self) -> Option<ChosenAnswer> {
-        Some(self.selected()).filter(|&answer| Some(answer) != self.default_position.map(ChosenAnswer::Until))
+    pub fn selected(&self) -> ChosenEnding {
+        self.options[self.selected_index].ending
     }
 }

@@ -1,6 +1,6 @@
 //! Builds the URLs that the *Share* panel offers for a run or a lesson, and the `iframe` code that embeds them.
 
-use crate::app::common::model::route::{BEAT, LessonLink, Route, Subject, UNTIL};
+use crate::app::common::model::route::{BEAT, LessonLink, Route, Subject};
 use crate::label;
 use crate::lesson::{Course, LessonStart};
 use crate::report::wording::{self, PRODUCT, language};
@@ -70,8 +70,8 @@ fn changed_url(address: &str, change: impl FnOnce(&mut Route)) -> String {
 
 /// The HTML that embeds a shared route in another page. An embed is too small for the protocol view.
 pub(crate) fn embed_route(title: &str, route: &Route, address: &str, size: (u32, u32)) -> String {
-    // Only the parameters that say where playback starts and stops are kept.
-    let view = [BEAT, UNTIL, "step"].into_iter().filter_map(|name| Some((name, route.view.get(name)?))).collect();
+    // Only the parameters that say where playback starts are kept.
+    let view = [BEAT, "step"].into_iter().filter_map(|name| Some((name, route.view.get(name)?))).collect();
     iframe(title, &Route { view, ..route.clone() }.to_url(address), size)
 }
 

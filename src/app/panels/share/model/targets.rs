@@ -1,27 +1,24 @@
 //! Builds the link that the *Share* panel offers. The user chooses its [`Target`], such as the current moment, the
 //! start of the run or a lesson's chapter. The first choice is always what is on screen.
 
-use super::answers::Answers;
 use super::links::without_passed_question;
+use super::note::{NoteForm, SharedNote};
 use crate::app::common::model::fields::Fields;
 use crate::app::common::model::route::{
-    BEAT, COMPARE, LessonLink, NODE, PANEL, Parameters, Route, SIDE_NAMES, Subject, UNTIL, WHY,
+    BEAT, COMPARE, LessonLink, NODE, PANEL, Parameters, Route, SIDE_NAMES, Subject, TASKS, WHY,
 };
 use crate::app::stage::election::model::{election_fragment, is_by_hand};
 use crate::app::stage::playback::model::moment::ExactMoment;
-use crate::app::stage::run::model::comparison::{ComparedRun, ComparisonTarget, branch_name};
+use crate::app::stage::run::model::comparison::{ComparedRun, ComparisonTarget};
 use crate::app::stage::run::model::context::RunContext;
-use crate::app::stage::run::model::ending::Ending;
 use crate::label;
 use crate::lesson::Course;
 use crate::lesson::walkthrough::Walkthrough;
-use crate::report::wording::language;
 use crate::scenario::Run;
-use crate::session::{AuthorNote, ChosenAnswer, Session};
+use crate::session::Session;
 
-/// The names of the panel's fields.
+/// The field with the index of the selected target.
 pub const TARGET_FIELD: &str = "target";
-pub const ANSWER_FIELD: &str = "answer";
 
 /// What the link opens.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -70,20 +67,12 @@ pub struct Shareable<'a> {
     pub view_parameters: Parameters,
     /// For [`Target::Goal`]: the link through which the user received the task.
     pub goal_route: Option<Route>,
+    pub is_presenting: bool,
     /// Whether the user has acted in the task on screen.
     pub has_attempt: bool,
     /// The walkthrough that is being played or edited.
     pub walkthrough: Option<&'a Walkthrough>,
     pub is_walkthrough_on_screen: bool,
-}
-
-/// A note that the author has moved away from.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct DistantNote {
-    /// Says where it is, and whether the link has it.
-    pub text: String,
-    /// Whether its moment is still part of the run.
-    pub is_reachable: bool,
 }
 
 /// The link that the panel offers, and the choices that lead to it.
@@ -94,12 +83,7 @@ pub struct Sharing {
     pub target_index: usize,
     /// The link. It has no fragment if the target is a walkthrough that does not fit into a link.
     pub route: Route,
-    /// The note or the question in the link, as its field shows it.
-    pub note: AuthorNote,
-    /// `None` unless the note belongs to another moment than the selected one.
-    pub distant_note: Option<DistantNote>,
-    /// `None` unless the link has a question, or a note that a result follows.
-    pub answers: Option<Answers>,
+    pub note: SharedNote,
     /// Whether the link has a question that can take over the screen. A lesson keeps the screen for itself.
     pub can_ask_live: bool,
     /// Says what the link leaves out of the sender's screen.
@@ -115,7 +99,7 @@ impl Sharing {
 
     /// The name of a target. A link to the moment on screen opens at the note instead, if that is elsewhere.
     pub fn target_label(&self, target: Target) -> String {
-        let is_note_elsewhere = self.distant_note.as_ref().is_some_and(|note| note.is_reachable);
+        let is_note_elsewhere = self.note.distant.as_ref().is_some_and(|note| note.is_reachable);
         if target == Target::Moment && self.target() == target && is_note_elsewhere {
             label!("share-at-note")
         } else {
@@ -218,31 +202,8 @@ impl Shareable<'_> {
         self.answered_moment().unwrap_or_else(|| ExactMoment::of(self.session))
     }
 
-    /// Says where the note is. `at_note` is the run at that moment.
-    fn distant_note(&self, at_note: Option<&Session>, is_linked: bool) -> DistantNote {
-        let Some(at_note) = at_note else {
-            return DistantNote { text: label!("share-note-is-gone"), is_reachable: false };
-        };
-        // No time passes in a run that is staged by hand, so the time alone may not tell two moments apart.
-        let (time, event) = (language().time(at_note.playhead_us()), at_note.position());
-        let place = if at_note.branch() == self.session.branch() {
-            label!("share-note-time", time = time, event = event)
-        } else {
-            label!("share-note-branch", time = time, event = event, branch = branch_name(at_note, at_note.branch()))
-        };
-        let text = label!(if is_linked { "share-note-is-linked" } else { "share-note-is-omitted" }, place = place);
-        DistantNote { text, is_reachable: true }
-    }
-
-    /// The answer that has been chosen for the question in `run`.
-    fn chosen_answer(&self, run: &Run, fields: &Fields) -> Option<ChosenAnswer> {
-        if let Some(anchor) = self.session.note_anchor() {
-            return anchor.answer;
-        }
-        // A question that the user passes on keeps the answer that its sender chose.
-        let received_ending =
-            self.run.view_state.question_ending.filter(|_| run.chapters == self.session.base().chapters);
-        fields.get(ANSWER_FIELD).and_then(ChosenAnswer::parse).or(received_ending.map(Ending::answer))
+    pub fn note_form(&self, fields: &Fields) -> NoteForm<'_> {
+        NoteForm::new(self.run, self.session, self.opening(fields), self.is_presenting, fields)
     }
 
     /// Sets the route of `sharing` to the run. A link with a note opens at the moment of that note.
@@ -252,10 +213,9 @@ impl Shareable<'_> {
         if is_start || self.answered_moment().is_some() {
             self.opening(fields).visit(&mut selected);
         }
-        let at_note = self.session.at_note();
-        if self.session.note_anchor().is_some() && !selected.is_at_note() {
-            sharing.distant_note = Some(self.distant_note(at_note.as_ref(), !is_start));
-        }
+        let (at_note, note_form) = (self.session.at_note(), self.note_form(fields));
+        let is_note_distant = self.session.note_anchor().is_some() && !selected.is_at_note();
+        let distant_note = is_note_distant.then(|| note_form.distant_note(at_note.as_ref(), !is_start));
         let session = at_note.filter(|_| !is_start).unwrap_or(selected);
         let run = session.run_with_note();
         let run = without_passed_question(if is_start { run.rewound() } else { run });
@@ -276,29 +236,28 @@ impl Shareable<'_> {
                 sharing.route.view.take(name);
             }
         }
-        let received_note =
-            if let [chapter] = run.chapters.as_slice() { Some(AuthorNote::of_chapter(chapter)) } else { None };
-        sharing.note = session.author_note().cloned().or(received_note).unwrap_or_default();
-        let [question] = run.chapters.as_slice() else { return };
-        sharing.can_ask_live = self.run.lesson_player.course().is_none();
-        if question.is_question() {
+        let chapter = if let [chapter] = run.chapters.as_slice() { Some(chapter) } else { None };
+        sharing.note = note_form.shared_note(&session, chapter, distant_note);
+        sharing.can_ask_live = chapter.is_some() && self.run.lesson_player.course().is_none();
+        if chapter.is_some_and(|chapter| chapter.is_question()) {
             // A panel would cover the question, and *Why?* could answer it.
             sharing.route.view.take(WHY);
             sharing.route.view.take(PANEL);
+            if self.run.protocol_view.has_opened_by_itself {
+                for name in ["view", "tab", "list", "spacing", TASKS] {
+                    sharing.route.view.take(name);
+                }
+            }
         }
-        sharing.answers = Answers::of(&session, question, self.chosen_answer(&run, fields));
-        sharing.route.view.set(UNTIL, sharing.answers.as_ref().and_then(Answers::until_parameter));
     }
 
-    /// The link for the target and the answer that the user has selected in the panel's `fields`.
+    /// The link for the target that the user has selected in the panel's `fields`.
     pub fn sharing(&self, fields: &Fields) -> Sharing {
         let mut sharing = Sharing {
             targets: self.targets(),
             target_index: self.target_index(fields),
             route: Route::default(),
-            note: AuthorNote::default(),
-            distant_note: None,
-            answers: None,
+            note: SharedNote::default(),
             can_ask_live: false,
             omission: None,
             has_comparison: self.run.has_comparison(),

@@ -5,7 +5,7 @@
 use super::downloads;
 use super::downloads::Format;
 use super::link::link_controls;
-use super::note::{answer_picker, distant_note, note_fields};
+use super::note::{answer_section, distant_note, note_fields, walkthrough_pointer};
 use crate::app::common::model::fields::format_number;
 use crate::app::common::model::route::{Route, Subject};
 use crate::app::common::ui::bridge::Bridge;
@@ -16,6 +16,7 @@ use crate::app::common::ui::number_field::input_value;
 use crate::app::common::ui::text_field::Text;
 use crate::app::common::ui::{address, browser, manual};
 use crate::app::panels::share::model::links;
+use crate::app::panels::share::model::note::SHOWS_ANSWER_FIELD;
 use crate::app::panels::share::model::run_files::RunFile;
 use crate::app::panels::share::model::targets::{Sharing, TARGET_FIELD, Target};
 use crate::app::stage::run::model::effect::Effect;
@@ -25,7 +26,6 @@ use crate::label;
 use crate::lesson::walkthrough::Walkthrough;
 use crate::report::state_table::problems::summary;
 use crate::report::wording::language;
-use crate::session::NOTE_CHARS_MAX;
 use web_sys::{Element, ScrollIntoViewOptions, ScrollLogicalPosition};
 use yew::prelude::*;
 
@@ -49,7 +49,8 @@ pub struct ShareProps {
     pub sharing: Sharing,
     /// Whether the panel has only its heading, so that it appears quickly.
     pub is_opening: bool,
-    pub is_presenting: bool,
+    /// The page's notice, which stands below the link.
+    pub notice: Html,
     pub walkthrough: Option<SharedWalkthrough>,
     /// Opens the walkthrough editor.
     pub on_open_editor: Callback<()>,
@@ -107,6 +108,7 @@ pub fn Share(props: &ShareProps) -> Html {
                 <h1 class="headline" tabindex="-1">{ label!("author-share") }</h1>
                 { picker }
                 { share_walkthrough(walkthrough, &sharing.route, presentation_field, on_open_editor, &copied_text) }
+                { props.notice.clone() }
                 if sharing.has_comparison {
                     <p class="note">{ label!("share-walkthrough-omits-comparison") }</p>
                 }
@@ -117,39 +119,44 @@ pub fn Share(props: &ShareProps) -> Html {
     let (heading, link_label) = match target {
         Target::Chapter | Target::Lesson => (label!("share-this-lesson"), label!("share-link")),
         Target::Goal => (label!("share-this-task"), label!("share-link")),
-        Target::Moment if sharing.distant_note.as_ref().is_some_and(|note| note.is_reachable) => {
+        Target::Moment if sharing.note.distant.as_ref().is_some_and(|note| note.is_reachable) => {
             (label!("share-the-note"), label!("share-link"))
         }
         _ => (label!("page-share-this-moment"), label!("page-link-to-this-moment")),
     };
+    let (note, on_edit) = (&sharing.note, on_effect.reform(Effect::EditNote));
+    let (_, on_unfold) = form.field(SHOWS_ANSWER_FIELD, false);
     let body = || {
         html! {
             <>
                 { picker }
                 if target.is_run() {
-                    { note_fields(&sharing.note, &on_effect.reform(Effect::SetNote)) }
+                    { note_fields(&note.fields, &on_edit) }
                 }
-                if sharing.note.is_too_long() {
-                    <p class="wrong" role="alert">{ label!("share-note-too-long", max = NOTE_CHARS_MAX) }</p>
+                { note.distant.as_ref().map(|distant| distant_note(distant, target, on_effect)) }
+                { answer_section(note, &on_unfold, &on_edit) }
+                if let Some(error) = &note.length_error {
+                    <p class="wrong" role="alert">{ error.clone() }</p>
                 } else {
-                    { sharing.distant_note.as_ref().map(|note| distant_note(note, target, on_effect)) }
-                    { sharing.answers.as_ref().map(|answers| answer_picker(answers, props.is_presenting, on_effect)) }
                     { link_controls(&address::shared(&sharing.route), &link_label, &copied_text, on_ask) }
                     if let Some(omission) = &sharing.omission {
                         <p class="note">{ omission.clone() }</p>
                     }
                 }
+                { props.notice.clone() }
                 if let Some(walkthrough) = walkthrough {
                     <p class="do">
                         <Button onclick={on_open_editor.reform(|_| ())}>
                             { label!("author-edit", count = walkthrough.step_count) }
                         </Button>
                     </p>
+                } else if note.is_question() && note.answers.is_some() {
+                    { walkthrough_pointer(on_open_editor) }
                 }
                 if let Some(texts) = &props.classroom_texts {
                     { classroom_section(texts, &copied_text) }
                 }
-                if !sharing.note.is_too_long() {
+                if note.length_error.is_none() {
                     <ExportSections share_props={props.clone()} copied_text={copied_text.clone()} />
                 }
                 { manual::links(&[manual::SANDBOX, manual::SHARING]) }
@@ -411,7 +418,7 @@ pub fn panel(
     &PanelContext { run, session, on_effect, .. }: &PanelContext<'_>,
     sharing: Sharing,
     is_opening: bool,
-    is_presenting: bool,
+    notice: Html,
     walkthrough: Option<SharedWalkthrough>,
     on_open_editor: Callback<()>,
     on_export: Callback<(Format, String, String)>,
@@ -429,7 +436,7 @@ pub fn panel(
         <Share
             {sharing}
             {is_opening}
-            {is_presenting}
+            {notice}
             {walkthrough}
             {classroom_texts}
             {embed_code}

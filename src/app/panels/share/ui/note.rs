@@ -1,27 +1,23 @@
-//! The part of *Share* in which the author types a note or a question, and sees its answer.
+//! The part of *Share* in which the author types a note or a question, and writes or sees its answer.
 
-use crate::app::common::ui::button::{Button, ButtonSize};
+use crate::app::common::ui::button::{Button, ButtonKind, ButtonSize};
 use crate::app::common::ui::controls::click_handler;
 use crate::app::common::ui::number_field::input_value;
-use crate::app::common::ui::recap::recap_list;
 use crate::app::common::ui::select::Select;
+use crate::app::common::ui::text_area::text_area;
 use crate::app::panels::share::model::answers::{AnswerPreview, Answers};
-use crate::app::panels::share::model::targets::{DistantNote, Target};
-use crate::app::stage::run::model::effect::Effect;
+use crate::app::panels::share::model::note::{DistantNote, SharedNote};
+use crate::app::panels::share::model::targets::Target;
+use crate::app::stage::narration::ui::answer::evidence_list;
+use crate::app::stage::run::model::effect::{Effect, NoteEdit};
 use crate::label;
 use crate::session::AuthorNote;
 use std::rc::Rc;
 use yew::prelude::*;
 
 /// The text of the note, and whether it is a question whose answer the link hides.
-pub fn note_fields(note: &AuthorNote, on_note: &Callback<AuthorNote>) -> Html {
-    let (hiding_choice, hides_answer) = (note.hiding_choice, note.hides_answer());
-    let on_text = on_note.reform(move |event: InputEvent| {
-        let text = input_value(&event);
-        // A new note starts without a choice.
-        AuthorNote { hiding_choice: hiding_choice.filter(|_| !text.is_empty()), text }
-    });
-    let toggled_note = AuthorNote { text: note.text.clone(), hiding_choice: Some(!hides_answer) };
+pub fn note_fields(note: &AuthorNote, on_edit: &Callback<NoteEdit>) -> Html {
+    let hides_answer = note.hides_answer();
     html! {
         <>
             <p class="field">
@@ -32,7 +28,7 @@ pub fn note_fields(note: &AuthorNote, on_note: &Callback<AuthorNote>) -> Html {
                     autocomplete="off"
                     placeholder={label!("share-what-happens-next")}
                     value={note.text.clone()}
-                    oninput={on_text}
+                    oninput={on_edit.reform(|event| NoteEdit::Text(input_value(&event)))}
                 />
             </p>
             <label class="share-option">
@@ -41,7 +37,7 @@ pub fn note_fields(note: &AuthorNote, on_note: &Callback<AuthorNote>) -> Html {
                     type="checkbox"
                     checked={hides_answer}
                     disabled={note.is_empty()}
-                    onchange={on_note.reform(move |_| toggled_note.clone())}
+                    onchange={on_edit.reform(move |_| NoteEdit::HidesAnswer(!hides_answer))}
                 />
                 { label!("share-hide-answer") }
             </label>
@@ -49,51 +45,86 @@ pub fn note_fields(note: &AuthorNote, on_note: &Callback<AuthorNote>) -> Html {
     }
 }
 
-/// Says where the note is, with buttons that go there or bring it to the selected moment.
+/// Says where the note is, with buttons that end its answer at the selected moment, go to it, or bring it here.
 pub fn distant_note(
-    DistantNote { text, is_reachable }: &DistantNote,
+    DistantNote { text, is_reachable, offered_ending }: &DistantNote,
     target: Target,
     on_effect: &Callback<Effect>,
 ) -> Html {
     let is_start = target == Target::Start;
+    let button = |text: String, effect: Effect| {
+        html! { <Button size={ButtonSize::Small} onclick={click_handler(effect, on_effect)}>{ text }</Button> }
+    };
     html! {
         <div class="distant-note">
             <p data-announce="true">{ text.clone() }</p>
             <p class="buttons">
-                if *is_reachable && !is_start {
-                    <Button size={ButtonSize::Small} onclick={click_handler(Effect::GoToNote, on_effect)}>
-                        { label!("share-go-to-note") }
-                    </Button>
+                if let Some(ending) = *offered_ending {
+                    { button(label!("share-end-here"), Effect::EditNote(NoteEdit::Ending(ending))) }
                 }
-                <Button
-                    size={ButtonSize::Small}
-                    onclick={click_handler(Effect::MoveNote, on_effect)}
-                >
-                    { label!(if is_start { "share-move-note-to-start" } else { "share-move-note-here" }) }
-                </Button>
+                if *is_reachable && !is_start {
+                    { button(label!("share-go-to-note"), Effect::GoToNote) }
+                }
+                { button(label!(if is_start { "share-move-note-to-start" } else { "share-move-note-here" }), Effect::MoveNote) }
             </p>
         </div>
     }
 }
 
-/// Shows the answer that the reader will get, and offers others. It is folded while a class may be watching.
-pub fn answer_picker(answers: &Answers, is_presenting: bool, on_effect: &Callback<Effect>) -> Html {
+/// The choice of the ending, and what the reader will get there.
+fn ending_picker(answers: &Answers, on_edit: &Callback<NoteEdit>) -> Html {
     let options: Rc<[String]> = answers.options.iter().map(|option| option.text.clone()).collect();
-    let choices: Vec<_> = answers.options.iter().map(|option| option.answer).collect();
-    let on_change = on_effect.reform(move |index: usize| Effect::ChooseAnswer(choices[index]));
-    let AnswerPreview { headline, explanation, results } = &answers.preview;
+    let endings: Vec<_> = answers.options.iter().map(|option| option.ending).collect();
+    let on_change = on_edit.reform(move |index: usize| NoteEdit::Ending(endings[index]));
+    let AnswerPreview { headline, explanation, is_written, evidence } = &answers.preview;
     html! {
-        <details class="field ending" open={!is_presenting}>
-            <summary>{ label!("share-answer") }</summary>
-            <Select label={label!("share-answer")} {options} selected={answers.selected_index} {on_change} />
+        <>
+            <Select label={label!("share-ending-label")} {options} selected={answers.selected_index} {on_change} />
             <div class="answer-preview">
-                <p>
-                    <b data-announce="true">{ headline.clone() }</b>
-                    { " " }
-                    { explanation.clone() }
-                </p>
-                { recap_list(results, label!("answer-results")) }
+                if !is_written {
+                    <p>
+                        <b data-announce="true">{ headline.clone() }</b>
+                        { " " }
+                        { explanation.clone() }
+                    </p>
+                }
+                { evidence_list(evidence) }
             </div>
-        </details>
+        </>
+    }
+}
+
+/// The answer that the reader will get. While it is folded, the page does not contain it.
+pub fn answer_section(note: &SharedNote, on_unfold: &Callback<bool>, on_edit: &Callback<NoteEdit>) -> Html {
+    let SharedNote { fields, is_answer_folded, answers, .. } = note;
+    let is_folded = *is_answer_folded;
+    let onclick = on_unfold.reform(move |event: MouseEvent| {
+        event.prevent_default();
+        is_folded
+    });
+    let placeholder = label!("share-answer-placeholder");
+    html! {
+        if is_folded || note.is_question() || answers.is_some() {
+            <details class="field ending" open={!is_folded}>
+                <summary {onclick}>{ label!("share-answer") }</summary>
+                if note.is_question() && !is_folded {
+                    { text_area(label!("share-written-answer"), &fields.answer, Some(placeholder), &on_edit.reform(NoteEdit::Answer)) }
+                }
+                { answers.as_ref().map(|answers| ending_picker(answers, on_edit)) }
+            </details>
+        }
+    }
+}
+
+/// Points to walkthroughs, which can do more than one question.
+pub fn walkthrough_pointer(on_open_editor: &Callback<()>) -> Html {
+    html! {
+        <p class="note">
+            { label!("share-walkthrough-hint") }
+            { " " }
+            <Button kind={ButtonKind::Text} size={ButtonSize::Small} onclick={on_open_editor.reform(|_| ())}>
+                { label!("share-create-walkthrough") }
+            </Button>
+        </p>
     }
 }

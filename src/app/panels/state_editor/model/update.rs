@@ -199,6 +199,5 @@ fn start_run(editor: &Editor, pane: Pane) -> Vec<Effect> {
     let Some(run) = editor.outcome.run.clone().filter(|_| editor.settings.error.is_none()) else { return Vec::new() };
     let shows_outcomes =
         pane == Pane::Next && Session::from_run(run.clone()).is_ok_and(|session| session.leader().is_none());
-    let show_pane = if shows_outcomes { Effect::SuggestPane(Pane::Election) } else { Effect::ShowPane(Some(pane)) };
-    vec![Effect::Begin(Box::new(run)), show_pane]
+    vec![Effect::Begin(Box::new(run)), Effect::SuggestPane(if shows_outcomes { Pane::Election } else { pane })]
 }

@@ -16,7 +16,7 @@ use crate::app::stage::run::model::view_state::Overlay;
 use crate::label;
 use crate::lesson::walkthrough::{EVENTS_MAX, STEPS_MAX, Step, Walkthrough};
 use crate::lesson::{Course, Lesson, goal};
-use crate::session::Session;
+use crate::session::{AuthorNote, Session};
 
 /// Identifies the title field when keystrokes are grouped for undo. Every other field's id starts with the index of its
 /// step, which is never this high.
@@ -59,9 +59,11 @@ impl Author {
                     .session
                     .filter(|session| step_count == 0 && session.is_at_note())
                     .and_then(Session::author_note);
-                let note = author_note.map(|note| note.text.clone()).unwrap_or_default();
+                let AuthorNote { text: note, answer, .. } = author_note.cloned().unwrap_or_default();
+                let explanation =
+                    if author_note.is_some_and(AuthorNote::hides_answer) { answer } else { String::new() };
                 if let Some(step) = capture_step(run, &mut effects) {
-                    effects.extend(self.insert_step(Step { note, ..step }, &mut draft, lessons).err());
+                    effects.extend(self.insert_step(Step { note, explanation, ..step }, &mut draft, lessons).err());
                 }
             }
             AuthorMsg::Include(lesson_id) => {

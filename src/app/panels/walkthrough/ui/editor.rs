@@ -17,8 +17,9 @@ use crate::app::stage::run::model::view_state::Overlay;
 use crate::app::stage::run::ui::close_panel_button;
 use crate::label;
 use crate::lesson::Lesson;
-use crate::lesson::walkthrough::{NOTE_MAX, STEPS_MAX, Walkthrough};
+use crate::lesson::walkthrough::{STEPS_MAX, Walkthrough};
 use crate::scenario::plain;
+use crate::session::NOTE_CHARS_MAX;
 use yew::prelude::*;
 
 /// Names a draft in the list of drafts: by its title or else its first note, and its number of steps.
@@ -98,7 +99,7 @@ pub fn panel(
                         oninput={send.reform(|event| AuthorMsg::Title(input_value(&event)))}
                     />
                 </label>
-                <p class="note">{ label!("author-limits", steps = STEPS_MAX, characters = NOTE_MAX) }</p>
+                <p class="note">{ label!("author-limits", steps = STEPS_MAX, characters = NOTE_CHARS_MAX) }</p>
                 <h2>{ label!("draft-list") }</h2>
                 { draft_list(&author.stored_draft, |draft| draft_name(draft, lessons), close_button, on_document) }
             </details>

@@ -6,7 +6,7 @@ use super::goal::GoalField;
 use super::lesson;
 use crate::app::common::ui::button::{Button, ButtonKind, ButtonSize};
 use crate::app::common::ui::controls::click_handler;
-use crate::app::common::ui::number_field::input_value;
+use crate::app::common::ui::text_area::text_area;
 use crate::app::panels::walkthrough::model::editor::AuthorMsg;
 use crate::app::stage::run::model::effect::Effect;
 use crate::label;
@@ -35,19 +35,14 @@ pub(super) fn step_form(
     on_effect: &Callback<Effect>,
 ) -> Html {
     let on_edit = send.reform(move |step| AuthorMsg::Edit(step_index, step));
-    let text_area = |label: String, value: &str, set_text: fn(&mut Step, String)| {
+    let text_field = |label: String, value: &str, set_text: fn(&mut Step, String)| {
         let step = step.clone();
-        let oninput = send.reform(move |event| {
+        let on_text = on_edit.reform(move |text| {
             let mut step = step.clone();
-            set_text(&mut step, input_value(&event));
-            AuthorMsg::Edit(step_index, step)
+            set_text(&mut step, text);
+            step
         });
-        html! {
-            <label class="field">
-                { label }
-                <textarea rows="2" dir="auto" value={value.to_owned()} {oninput} />
-            </label>
-        }
+        text_area(label, value, /* placeholder */ None, &on_text)
     };
     let delete_label = if step.is_lesson() { label!("author-delete-lesson") } else { label!("author-delete") };
     let note_label = label!("author-note", number = displayed_number);
@@ -57,14 +52,14 @@ pub(super) fn step_form(
             if step.is_lesson() {
                 { lesson::fields(step, lessons, &on_edit) }
             } else {
-                { text_area(note_label, &step.note, |step, text| step.note = text) }
-                <GoalField step={step.clone()} {on_edit} />
+                { text_field(note_label, &step.note, |step, text| step.note = text) }
+                <GoalField step={step.clone()} on_edit={on_edit.clone()} />
                 <details>
                     <summary>{ label!("author-answers") }</summary>
                     if step.goal.is_empty() || !step.choices.is_empty() {
                         { choice_fields(step_index, step, send, on_effect) }
                     }
-                    { text_area(label!("author-explanation"), &step.explanation, |step, text| step.explanation = text) }
+                    { text_field(label!("author-explanation"), &step.explanation, |step, text| step.explanation = text) }
                 </details>
             }
             <p class="buttons small step-actions">

@@ -32,7 +32,10 @@ pub fn session_at(problem: &Problem, demonstration_index: usize, position: Optio
     run.position = position.unwrap_or(positions.start);
     // Commands that come after the demonstration are dropped.
     run.commands.retain(|command| command.step < positions.end);
-    Session::from_run(run).expect("a generated run can be replayed")
+    let mut session = Session::from_run(run).expect("a generated run can be replayed");
+    // A problem's link always gives the same table.
+    session.set_meaningful_initial_values(true);
+    session
 }
 
 impl Replay {

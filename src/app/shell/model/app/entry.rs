@@ -42,18 +42,19 @@ struct StoredState {
 
 impl From<Route> for Entry {
     fn from(route: Route) -> Self {
-        Self { address: route.clone(), route, ..Self::default() }
+        Self { address: route.to_address(), route, ..Self::default() }
     }
 }
 
 impl Entry {
     /// Reads an entry. Version 1.3 kept the name of the screen in the state.
     pub fn parse(url: &str, state_json: Option<&str>) -> Self {
-        let mut address = Route::parse(url);
+        let mut address = Route::of_link(url);
         if let Some(StoredState { route, needs_address, own_run, serial }) =
             state_json.and_then(|text| serde_json::from_str(text).ok())
         {
-            return Self { address, route: Route::parse(&route), needs_address, own_run, serial };
+            let route = Route::parse(&route).with_ending_in_fragment();
+            return Self { address, route, needs_address, own_run, serial };
         }
         address.screen = address.screen.or_else(|| Screen::from_name(state_json?));
         address.into()

@@ -2,9 +2,8 @@
 //! embed to the full page. [`arrival`](super::arrival) does the reverse.
 
 use super::{App, PracticePage};
-use crate::app::common::model::route::{NODE, Parameters, Route, Screen, Subject, TASKS, UNTIL, WHY};
+use crate::app::common::model::route::{NODE, Parameters, Route, Screen, Subject, TASKS, WHY};
 use crate::app::stage::election::model::election_fragment;
-use crate::app::stage::run::model::ending::Ending;
 use crate::lesson::Course;
 
 impl App {
@@ -74,8 +73,6 @@ impl App {
         parameters.set("step", step_number.filter(|&step_number| step_number > 1));
         parameters.set(TASKS, page.context().task_node_parameter());
         parameters.set(WHY, page.why_parameter());
-        // The position at which the answer to a shared question stops playing.
-        parameters.set(UNTIL, page.view_state.question_ending.and_then(Ending::until_parameter));
         // The URL names the node whose view is shown, unless the chapter selects that node anyway.
         let chapter_viewpoint = || page.context().references().and_then(|references| references.viewer);
         parameters.set(NODE, page.context().viewer().filter(|&node| chapter_viewpoint() != Some(node)));

@@ -7,7 +7,7 @@ use super::address::is_at_opened_moment;
 use super::entry::{Entry, OwnRun};
 use super::history::RouteCause;
 use crate::app::common::model::environment::PageEnvironment;
-use crate::app::common::model::route::{Route, Subject};
+use crate::app::common::model::route::{COMPARE, Route, Subject};
 use crate::app::shell::model::places::{NavigationMsg, Place};
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::saved_runs::model::current::RunsMsg;
@@ -92,11 +92,12 @@ impl App {
         } else if self.has_run_of(history_entry) {
             self.arrive(history_entry.route_to_open_run(), RouteCause::History);
             // An entry without a history state is a link that the user has entered again. If they have moved within its
-            // run since, it reopens at the moment that it names.
+            // run since, or it compares that run with another one, it reopens as it is.
             let is_link = self.history.has_address_bar()
                 && history_entry.state_json().is_none()
                 && linked_run(&history_entry.address).is_some();
-            if is_link && self.page.session().is_some_and(|session| !is_at_opened_moment(session)) {
+            let has_moved = self.page.session().is_some_and(|session| !is_at_opened_moment(session));
+            if is_link && (has_moved || history_entry.address.view.get(COMPARE) != self.route().view.get(COMPARE)) {
                 self.arrive(history_entry.address.clone(), RouteCause::Link);
             }
         } else if let Some(index) = self.unsaved_run_of(history_entry) {

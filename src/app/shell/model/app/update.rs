@@ -126,7 +126,7 @@ impl App {
             AppMsg::Go(place) => self.navigate(NavigationMsg::Go(place)),
             AppMsg::Blurred => return None,
             AppMsg::LinkPasted(link)
-                if let Some(stored_run) = StoredRun::matching_link(&Route::parse(&link), &self.environment) =>
+                if let Some(stored_run) = StoredRun::matching_link(&Route::of_link(&link), &self.environment) =>
             {
                 self.open_stored(stored_run);
             }
@@ -141,7 +141,7 @@ impl App {
                     narration_words,
                 );
             }
-            AppMsg::FollowLink(url) | AppMsg::LinkPasted(url) => self.arrive(Route::parse(&url), cause),
+            AppMsg::FollowLink(url) | AppMsg::LinkPasted(url) => self.arrive(Route::of_link(&url), cause),
             AppMsg::HistoryMoved(entry) => {
                 if !self.history.handle_browser_move(&entry, old_route) {
                     return None;

@@ -9,6 +9,7 @@ use crate::app::panels::protocol_view::model::workspace::Arrangement;
 use crate::app::stage::callout::view::content::Callout;
 use crate::app::stage::chapter::model::content::Card;
 use crate::app::stage::cluster::view::scene::Scene;
+use crate::app::stage::narration::model::caption::{Caption, CaptionKind};
 use crate::app::stage::node_table::view::columns::LogSpace;
 use crate::app::stage::node_table::view::table::NodeTable;
 use crate::app::stage::run::model::controls::{Controls, PlaybackControls};
@@ -86,6 +87,11 @@ impl Source for NodeSource<'_> {
 
     fn narration(&self) -> Option<Narration> {
         Some(own_narration(self.session, &self.view.observations))
+    }
+
+    /// What the author of a link has written does not depend on the point of view.
+    fn caption(&self) -> Option<Caption> {
+        self.run_source.caption().filter(|caption| caption.kind != CaptionKind::Generated)
     }
 
     fn chapter_card(&self, narration: &Narration) -> Option<Card> {

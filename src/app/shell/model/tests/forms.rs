@@ -27,14 +27,13 @@ use crate::app::shell::model::app::{App, AppMsg};
 use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::model::places::Place;
 use crate::app::stage::cluster::model::actions::Selected;
-use crate::app::stage::run::model::effect::Effect;
+use crate::app::stage::run::model::effect::{Effect, NoteEdit};
 use crate::app::stage::run::model::view_state::{Overlay, ViewMsg};
 use crate::app::stage::saved_runs::model::current::RunsMsg;
 use crate::practice::Field;
 use crate::raft::Variant;
 use crate::scenario::Run;
 use crate::seeds::is_quick;
-use crate::session::AuthorNote;
 use crate::session::Session;
 use crate::text::current_language;
 
@@ -84,8 +83,8 @@ fn forms() -> Vec<Case> {
         ),
         (
             vec![show(Overlay::Share)],
-            |text| Effect::SetNote(AuthorNote { text, hiding_choice: None }).into(),
-            |app| app.page().sharing().unwrap().note.text,
+            |text| Effect::EditNote(NoteEdit::Text(text)).into(),
+            |app| app.page().sharing().unwrap().note.fields.text,
         ),
         (
             vec![Effect::View(ViewMsg::ToggleProtocolView).into()],

@@ -181,7 +181,7 @@ fn a_question_leaves_the_values_and_hides_the_effect() {
         text: "Does node 3 grant it?".into(),
         choices,
         right: Some(0),
-        hides_answer: None,
+        ..Chapter::default()
     }];
     let mut visit = Visit::new(&run.to_link());
     visit.inspect(2, 3);

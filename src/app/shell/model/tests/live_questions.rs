@@ -2,17 +2,18 @@
 
 use super::questions::{RIVAL_WRITES, SEE_WHAT_HAPPENS, ask, offered_answers};
 use super::tab::BrowserTab;
+use crate::app::common::view::options::usual_sandbox;
 use crate::app::panels::share::model::targets::TARGET_FIELD;
 use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::model::slide::Slide;
 use crate::app::stage::cluster::model::actions::ClusterAction;
 use crate::app::stage::playback::model::player::PlaybackMsg;
-use crate::app::stage::run::model::effect::Effect;
+use crate::app::stage::run::model::effect::{Effect, NoteEdit};
 use crate::app::stage::steps::view::recap::recap;
 use crate::raft::{Family, ReplicaId, RoleKind};
-use crate::scenario::Run;
+use crate::scenario::ChosenEnding;
 use crate::seeds::seeds;
-use crate::session::{ChosenAnswer, Session};
+use crate::session::Session;
 use crate::sim::Command;
 
 fn session(tab: &BrowserTab) -> &Session {
@@ -26,8 +27,8 @@ fn the_lecturer_and_the_class_see_the_same_question_and_the_same_ending() {
         ask(&mut lecturer);
         lecturer.send(PageMsg::SetField(TARGET_FIELD.into(), target.into()));
         lecturer.send(Effect::MoveNote);
-        let answer = offered_answers(&lecturer).options.last().unwrap().answer;
-        lecturer.send(Effect::ChooseAnswer(answer));
+        let answer = offered_answers(&lecturer).options.last().unwrap().ending;
+        lecturer.send(Effect::EditNote(NoteEdit::Ending(answer)));
         lecturer.send(Effect::AskLive);
         let mut student = BrowserTab::open(&lecturer.page().context().live_route().unwrap().to_url(""));
         assert_eq!(lecturer.page().context().question(), student.page().context().question());
@@ -36,7 +37,7 @@ fn the_lecturer_and_the_class_see_the_same_question_and_the_same_ending() {
         for tab in [&mut lecturer, &mut student] {
             assert!(tab.page().context().withholds_controls() && tab.page().callout.is_none());
             tab.play(SEE_WHAT_HAPPENS);
-            assert_eq!(ChosenAnswer::Until(session(tab).position()), answer);
+            assert_eq!(ChosenEnding::Until(session(tab).position()), answer);
         }
     }
 }
@@ -73,9 +74,9 @@ fn every_frame_of_a_video_asks_the_question() {
 fn the_recap_lists_the_latest_actions_and_wins_and_nothing_of_the_future() {
     for seed in seeds(20) {
         let (family, word) = if seed % 2 == 0 { (Family::Classic, "term") } else { (Family::Classic.other(), "epoch") };
-        let mut session = Session::from_run(Run::of(family).at_start(seed)).unwrap();
+        let mut session = Session::from_run(usual_sandbox(family).at_start(seed)).unwrap();
         let mut history = Vec::new();
-        for _ in 0..3 {
+        for round in 0..6 {
             let leads = |session: &Session, id| {
                 session.sim().replica(id).is_some() && session.sim().status(id).unwrap().role == RoleKind::Leader
             };
@@ -85,11 +86,17 @@ fn the_recap_lists_the_latest_actions_and_wins_and_nothing_of_the_future() {
             history.push((session.position(), format!("Node {replica} won {word} {term}")));
             session.act(Command::Crash { replica, keep_unflushed: false }).unwrap();
             history.push((session.position(), format!("Node {replica} crashed")));
+            if round > 0 {
+                session.act(Command::Restart { replica, is_wiped: false }).unwrap();
+                history.push((session.position(), format!("Node {replica} restarted")));
+            }
         }
         for (index, &(position, _)) in history.iter().enumerate() {
             session.seek(position);
-            let expected = history[index.saturating_sub(4)..=index].iter().map(|(_, line)| line.clone());
-            assert_eq!(recap(&session), Vec::from_iter(expected), "seed {seed}");
+            let omitted_count = if index < 6 { 0 } else { index - 4 };
+            let count_line = (omitted_count > 0).then(|| format!("… {omitted_count} earlier steps"));
+            let lines = history[omitted_count..=index].iter().map(|(_, line)| line.clone());
+            assert_eq!(recap(&session), Vec::from_iter(count_line.into_iter().chain(lines)), "seed {seed}");
         }
     }
 }

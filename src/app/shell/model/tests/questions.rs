@@ -3,18 +3,22 @@
 use super::faulty_runs::{ROUNDS, faulty_run};
 use super::tab::{BrowserTab, Random};
 use crate::app::panels::share::model::answers::{AnswerPreview, Answers};
+use crate::app::panels::share::model::note::SHOWS_ANSWER_FIELD;
 use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::model::places::Place;
-use crate::app::stage::narration::model::{answered_results, narrate};
+use crate::app::stage::narration::model::caption::CaptionKind;
+use crate::app::stage::narration::model::{answer_evidence, narrate};
+use crate::app::stage::narration::view::answer_lines::Evidence;
 use crate::app::stage::playback::model::player::{Pace, PlaybackMsg};
-use crate::app::stage::run::model::effect::Effect;
+use crate::app::stage::run::model::effect::{Effect, NoteEdit};
 use crate::app::stage::run::model::lesson_player::LessonMsg;
 use crate::app::stage::run::model::view_state::Overlay;
 use crate::milestone::{Campaign, Milestone};
 use crate::raft::{Family, Log, Payload, ReplicaId, RoleKind};
-use crate::scenario::Run;
+use crate::report::outcomes::next_leader::{NextLeaderText, NodeRow};
+use crate::scenario::{ChosenEnding, Run};
 use crate::seeds::{is_quick, seeds};
-use crate::session::{AuthorNote, ChosenAnswer, Session};
+use crate::session::Session;
 use crate::sim::{ClientOptions, Command, EventName, Groups, Sim};
 use std::collections::BTreeSet;
 
@@ -38,21 +42,36 @@ fn explanation(tab: &BrowserTab) -> String {
     narrate(tab.page().context()).unwrap().brief.plain(&[])
 }
 
-fn shown_answer(tab: &BrowserTab) -> AnswerPreview {
-    AnswerPreview {
-        headline: headline(tab),
-        explanation: explanation(tab),
-        results: answered_results(tab.page().context()),
-    }
+/// The answer that a reader has on screen. `None` if they have none.
+pub(super) fn shown_answer(tab: &BrowserTab) -> Option<AnswerPreview> {
+    let (page, session) = (tab.page(), tab.page().session()?);
+    let (headline, explanation, evidence) = if let Some(leaders) = page.panels.why.next_leaders() {
+        let NextLeaderText { headline, rows, .. } = NextLeaderText::of(session, leaders);
+        let evidence = Evidence { steps: rows.iter().map(NodeRow::line).collect(), undecided: Vec::new() };
+        (headline, String::new(), evidence)
+    } else if page.context().is_at_question_ending() {
+        let narration = narrate(page.context())?;
+        let [headline, explanation] = [narration.headline, narration.brief].map(|text| text.plain(session.names()));
+        (headline, explanation, answer_evidence(page.context()))
+    } else {
+        return None;
+    };
+    Some(match page.source().caption().filter(|caption| caption.kind == CaptionKind::Answer) {
+        Some(caption) => AnswerPreview { headline: caption.text, explanation, is_written: true, evidence },
+        None => AnswerPreview { headline, explanation, is_written: false, evidence },
+    })
 }
 
+/// What *Share* offers once the answer is unfolded.
 pub(super) fn offered_answers(tab: &BrowserTab) -> Answers {
-    tab.page().sharing().unwrap().answers.unwrap()
+    let mut page = tab.page().clone();
+    page.panels.fields.set(SHOWS_ANSWER_FIELD.into(), "true".into());
+    page.sharing().unwrap().note.answers.unwrap()
 }
 
 pub(super) fn ask(tab: &mut BrowserTab) {
     tab.send(Effect::Show(Overlay::Share));
-    tab.send(Effect::SetNote(AuthorNote { text: "What happens?".into(), hiding_choice: None }));
+    tab.send(Effect::EditNote(NoteEdit::Text("What happens?".into())));
 }
 
 #[test]
@@ -119,19 +138,22 @@ fn the_answer_stops_at_the_win_or_where_the_sender_chose() {
     sender.send(Effect::Playback(PlaybackMsg::GoToStep(2)));
     ask(&mut sender);
     let offered = offered_answers(&sender);
-    assert!(offered.options[offered.selected_index].text.ends_with(&offered.preview.headline));
+    assert!(offered.options[offered.selected_index].text.ends_with(offered.preview.evidence.steps.last().unwrap()));
     assert!(offered.preview.headline.ends_with("won term 1."));
-    let answers: Vec<_> = offered.options.iter().map(|option| option.answer).collect();
-    assert_eq!(answers, [ChosenAnswer::NextLeader, offered.selected(), ChosenAnswer::Until(30)]);
-    for &answer in &answers[1..] {
-        sender.send(Effect::ChooseAnswer(answer));
+    let answers: Vec<_> = offered.options.iter().map(|option| option.ending).collect();
+    assert_eq!(
+        answers,
+        [ChosenEnding::Until(2), ChosenEnding::NextLeader, offered.selected(), ChosenEnding::Until(30)]
+    );
+    for &answer in &answers[2..] {
+        sender.send(Effect::EditNote(NoteEdit::Ending(answer)));
         let mut recipient = BrowserTab::open(&sender.shared());
         recipient.follow("?lesson=timing");
         recipient.go(Place::Sandbox);
         recipient.reload();
         recipient.play(SEE_WHAT_HAPPENS);
-        assert_eq!(ChosenAnswer::Until(position(&recipient)), answer);
-        assert_eq!(offered_answers(&sender).preview, shown_answer(&recipient), "{answer}");
+        assert_eq!(ChosenEnding::Until(position(&recipient)), answer);
+        assert_eq!(offered_answers(&sender).preview, shown_answer(&recipient).unwrap(), "{answer:?}");
     }
 }
 
@@ -227,7 +249,7 @@ fn a_question_about_a_lost_write_ends_when_its_last_copy_is_deleted() {
         assert!(explanation(&tab).starts_with("The cluster has committed"), "{}", explanation(&tab));
         let session = tab.page().session().unwrap();
         assert!(is_stored(session.before().unwrap(), 1) && !is_stored(session.sim(), 1));
-        assert_eq!(offered.selected(), ChosenAnswer::Until(position(&tab)));
+        assert_eq!(offered.selected(), ChosenEnding::Until(position(&tab)));
     }
 }
 
@@ -248,11 +270,11 @@ fn answered(session: &Session) -> BrowserTab {
     let mut sender = BrowserTab::open(&format!("#{}", session.run().to_link()));
     ask(&mut sender);
     let offered = offered_answers(&sender);
-    assert!(!sender.shared().contains("until"));
+    assert_eq!(sender.page().session().unwrap().note_chapter().unwrap().ending, None);
     let mut recipient = BrowserTab::open(&sender.shared());
     recipient.send(Effect::Playback(PlaybackMsg::Pace(Pace::Fast)));
     recipient.play(SEE_WHAT_HAPPENS);
-    assert_eq!(offered.preview, shown_answer(&recipient));
+    assert_eq!(offered.preview, shown_answer(&recipient).unwrap());
     recipient
 }
 
@@ -347,18 +369,18 @@ fn an_answer_lists_the_results_that_its_headline_leaves_out() {
         act(&mut session, Command::RunNow { event });
     }
     act(&mut session, Command::Heal);
-    let AnswerPreview { headline, results, .. } = shown_answer(&answered(&session));
+    let AnswerPreview { headline, evidence, .. } = shown_answer(&answered(&session)).unwrap();
     assert!(headline.ends_with(" won term 4."), "{headline}");
-    assert_eq!(results[..2], ["Node 1 stepped down: it saw term 3", "Node 4 timed out without winning term 3"]);
+    assert_eq!(evidence.steps[..2], ["Node 1 stepped down: it saw term 3", "Node 4 timed out without winning term 3"]);
 }
 
 #[test]
 fn an_answer_lists_a_write_that_is_still_undecided() {
     let mut session = with_node_cut_off(ReplicaId(0));
     act(&mut session, Command::Append { replica: ReplicaId(0), key: 0, value: 1, count: 1 });
-    let AnswerPreview { results, .. } = shown_answer(&answered(&session));
-    assert!(results.iter().any(|line| line.ends_with("won term 2")), "{results:?}");
-    assert_eq!(results.last().unwrap(), "x = 1 is on node 1, and still undecided");
+    let AnswerPreview { evidence, .. } = shown_answer(&answered(&session)).unwrap();
+    assert!(evidence.steps.iter().any(|line| line.ends_with("won term 2")), "{evidence:?}");
+    assert_eq!(evidence.undecided.last().unwrap(), "x = 1 is on node 1, and still undecided");
 }
 
 #[test]
@@ -369,9 +391,9 @@ fn a_question_without_a_write_or_an_election_ends_at_its_most_important_result()
     act(&mut session, Command::Append { replica: ReplicaId(0), key: 0, value: 1, count: 1 });
     session.seek(session.position() + 200);
     act(&mut session, Command::Restart { replica: ReplicaId(3), is_wiped: false });
-    let AnswerPreview { headline, results, .. } = shown_answer(&answered(&session));
+    let AnswerPreview { headline, evidence, .. } = shown_answer(&answered(&session)).unwrap();
     assert_eq!(headline, "Node 4 has caught up with the leader.");
-    assert_eq!(results, ["Node 4 caught up"]);
+    assert_eq!(evidence.steps, ["Node 4 caught up"]);
 }
 
 /// Four nodes. Node 1 has led and has written x = 1, and nodes 1 and 2 are cut off from the others.
@@ -393,18 +415,18 @@ fn an_answer_runs_past_failed_elections_and_lists_the_moves_of_its_author() {
     while session.next_due_us() <= end_us && session.step() {}
     act(&mut session, Command::Heal);
     session.seek(question);
-    let AnswerPreview { headline, results, .. } = shown_answer(&answered(&session));
+    let AnswerPreview { headline, evidence, .. } = shown_answer(&answered(&session)).unwrap();
     assert!(headline.contains(" won term "), "{headline}");
-    assert_eq!(results[..2], ["Several elections failed", "The network was healed"], "{results:?}");
-    assert!(results.last().unwrap().starts_with("x = 1 is on nodes 1"), "{results:?}");
+    assert_eq!(evidence.steps[..2], ["Several elections failed", "The network was healed"], "{evidence:?}");
+    assert!(evidence.undecided.last().unwrap().starts_with("x = 1 is on nodes 1"), "{evidence:?}");
 }
 
 #[test]
 fn an_answer_without_a_possible_leader_names_the_obstacle_and_the_pending_write() {
-    let AnswerPreview { headline, explanation, results } = shown_answer(&answered(&split_in_half()));
+    let AnswerPreview { headline, explanation, evidence, .. } = shown_answer(&answered(&split_in_half())).unwrap();
     assert_eq!(headline, "No new leader can be elected.");
     assert_eq!(explanation, "No side of the partition can form a majority.");
-    assert_eq!(results.last().unwrap(), "x = 1 is on nodes 1 and 2, and still undecided");
+    assert_eq!(evidence.undecided.last().unwrap(), "x = 1 is on nodes 1 and 2, and still undecided");
 }
 
 #[test]

@@ -3,21 +3,25 @@
 use super::tab::{BrowserTab, Random};
 use crate::app::common::view::options::RunOption;
 use crate::app::panels::protocol_view::model::contents::Widths;
+use crate::app::panels::share::model::run_files::RunFile;
 use crate::app::panels::why::model::WhyMsg;
 use crate::app::shell::model::message::PageMsg;
+use crate::app::shell::model::places::Place;
 use crate::app::shell::model::slide::Slide;
 use crate::app::stage::cluster::model::actions::{ClusterAction, Selected};
 use crate::app::stage::playback::model::player::PlaybackMsg;
 use crate::app::stage::run::model::branch_message::BranchMsg;
 use crate::app::stage::run::model::comparison::ComparisonTarget;
-use crate::app::stage::run::model::effect::Effect;
+use crate::app::stage::run::model::effect::{Effect, NoteEdit};
 use crate::app::stage::run::model::lesson_player::LessonMsg;
 use crate::app::stage::run::model::protocol_view::Pane;
 use crate::app::stage::run::model::toolbar::{NodeTool, ToolbarMsg};
 use crate::app::stage::run::model::view_state::{Overlay, ViewMsg};
+use crate::app::stage::saved_runs::model::current::{CurrentRun, RunsMsg};
+use crate::app::stage::saved_runs::model::store;
 use crate::raft::{Family, ReplicaId};
+use crate::scenario::link::LinkError;
 use crate::seeds::seeds;
-use crate::session::AuthorNote;
 use crate::sim::Command;
 
 const DELIVER_ALL: Effect = Effect::Toolbar(ToolbarMsg::DeliverAll);
@@ -109,7 +113,7 @@ fn assert_screen(tab: &mut BrowserTab, expected: &[(&str, String)], case: &str) 
 
 fn share(tab: &mut BrowserTab, note: &str) -> String {
     tab.send(Effect::Show(Overlay::Share));
-    tab.send(Effect::SetNote(AuthorNote { text: note.to_owned(), hiding_choice: None }));
+    tab.send(Effect::EditNote(NoteEdit::Text(note.to_owned())));
     tab.shared()
 }
 
@@ -212,7 +216,7 @@ fn a_hosts_own_panel_and_compare_parameters_stay_and_a_damaged_branch_is_reporte
     assert!(tab.address().starts_with("?panel=left&compare=prices#") && tab.page().notice.is_none());
 
     let tab = BrowserTab::open(&format!("?compare={}#{link}", &link[..link.len() - 4]));
-    assert!(tab.page().compared_run.is_none() && tab.page().notice_text().unwrap().0.contains("compare"));
+    assert!(tab.page().compared_run.is_none() && tab.page().notice_text().unwrap().0.contains("incomplete or damaged"));
 }
 
 /// A branch in which node 2 has crashed, compared with the original.
@@ -279,7 +283,69 @@ fn share_says_what_the_link_leaves_out() {
     (0..600).map(write).for_each(|command| sender.send(Effect::perform([command])));
     sender.send(Effect::Branches(BranchMsg::Switch(0)));
     sender.send(Effect::Branches(BranchMsg::Compare(Some(ComparisonTarget::Branch(1)))));
+    assert_eq!(omission(&sender), "", "no server limits the length of a fragment");
+
+    let mut long_branch = BrowserTab::open(&format!("#{}", super::tab::run_link(1))).page().session().unwrap().clone();
+    long_branch.seek(200_001);
+    long_branch.act(Command::Crash { replica: ReplicaId(0), keep_unflushed: false }).unwrap();
+    long_branch.seek(40);
+    long_branch.act(Command::Crash { replica: ReplicaId(1), keep_unflushed: false }).unwrap();
+    sender.play(Effect::Runs(RunsMsg::OpenText(RunFile::AllBranches.texts(&long_branch).concat())));
+    while sender.page().runs.is_replaying() {
+        sender.send(PageMsg::Tick(10.0));
+    }
+    sender.send(Effect::Branches(BranchMsg::Compare(Some(ComparisonTarget::Branch(0)))));
     assert!(omission(&sender).ends_with("leaves out the comparison."));
+}
+
+fn query_of(url: &str) -> &str {
+    url.split('#').next().unwrap()
+}
+
+#[test]
+fn a_compared_run_never_reaches_the_host() {
+    let mut sender = compared_branches();
+    assert_eq!([query_of(&share(&mut sender, "")), query_of(sender.address())], ["?compare=fragment"; 2]);
+    sender.go(Place::Help);
+    assert_eq!(sender.address(), "?screen=help");
+    sender.reload();
+    sender.go(Place::Sandbox);
+    assert!(sender.page().compared_run.is_some());
+}
+
+#[test]
+fn a_link_with_the_compared_run_in_its_query_still_opens() {
+    let link = share(&mut compared_branches(), "");
+    let (fragment, compared_run) = link.split_once('#').unwrap().1.split_once("&compare=").unwrap();
+    let old_link = format!("?compare={compared_run}#{fragment}");
+    assert_eq!(screen(&BrowserTab::open(&old_link)), screen(&BrowserTab::open(&link)));
+
+    let recipient = BrowserTab::open(query_of(&old_link));
+    assert!(matches!(recipient.page().runs.current(), CurrentRun::InvalidLink(LinkError::Damaged)));
+}
+
+#[test]
+fn a_comparison_that_is_cut_anywhere_is_reported_and_changes_no_saved_run() {
+    let mut with_option = BrowserTab::sandbox();
+    elect(&mut with_option, ReplicaId(0));
+    with_option.play(Effect::ToggleOption(RunOption::PreVote));
+    let mut owner = BrowserTab::sandbox();
+    elect(&mut owner, ReplicaId(2));
+    let saved_runs = |tab: &BrowserTab| {
+        let load = |run: store::SavedRun| store::load(&run.id, &tab.storage).unwrap().0;
+        store::list(&tab.storage).into_iter().map(load).collect::<Vec<_>>()
+    };
+    for link in [compared_branches(), with_option].map(|mut sender| share(&mut sender, "")) {
+        for length in query_of(&link).len()..link.len() {
+            let recipient = BrowserTab::with(owner.storage.copy().for_new_tab(), &link[..length]);
+            let is_reported = match recipient.page().runs.current() {
+                CurrentRun::InvalidLink(error) => *error == LinkError::Damaged,
+                _ => recipient.page().notice_text().is_some_and(|(text, _)| text.contains("incomplete or damaged")),
+            };
+            assert!(is_reported && !recipient.page().context().has_comparison(), "{}", &link[..length]);
+            assert_eq!(saved_runs(&recipient), saved_runs(&owner), "{}", &link[..length]);
+        }
+    }
 }
 
 #[test]

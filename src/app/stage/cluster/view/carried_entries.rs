@@ -42,7 +42,9 @@ pub fn entries_by_message(session: &Session) -> CarriedEntriesByMessage {
                     entries_word = terminology.entries
                 )
             }
-            Payload::Set { .. } => language().short_payload(first_entry.payload),
+            Payload::Set { .. } if !session.has_invented_value(records.base(), first_entry.epoch) => {
+                language().short_payload(first_entry.payload)
+            }
             Payload::NoOp => "no-op".to_owned(),
             Payload::Members { .. } | Payload::Voters { .. } => label!("arrow-configuration"),
             _ => format!("{term_prefix}{}", first_entry.epoch),

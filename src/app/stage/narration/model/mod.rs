@@ -6,7 +6,7 @@ pub mod differences;
 pub mod hint;
 
 use crate::app::stage::narration::view::answer::Answer;
-use crate::app::stage::narration::view::answer_lines::answer_lines;
+use crate::app::stage::narration::view::answer_lines::Evidence;
 use crate::app::stage::playback::model::repeats::RepeatedOutcome;
 use crate::app::stage::run::model::context::RunContext;
 use crate::app::stage::run::model::protocol_view::Pane;
@@ -33,15 +33,19 @@ fn answered_position(run: RunContext<'_>) -> Option<u64> {
 }
 
 fn question_answer(run: RunContext<'_>) -> Option<Answer> {
-    Some(Answer::at(run.session?, answered_position(run)?))
+    let question_position = answered_position(run)?;
+    Some(match run.written_answer() {
+        Some(text) => Answer { headline: text.into(), explanation: Sentence::default(), lesson: None },
+        None => Answer::at(run.session?, question_position),
+    })
 }
 
-/// The results between a question and its ending, while the run is paused there.
-pub fn answered_results(run: RunContext<'_>) -> Vec<String> {
-    run.session
-        .zip(answered_position(run))
-        .map(|(session, position)| answer_lines(session, position))
-        .unwrap_or_default()
+/// What has happened between a question and its ending, while the run is paused there.
+pub fn answer_evidence(run: RunContext<'_>) -> Evidence {
+    let Some((session, question_position)) = run.session.zip(answered_position(run)) else {
+        return Evidence::default();
+    };
+    Evidence::since(session, question_position)
 }
 
 /// How long nothing has changed, if the user has stopped the sandbox in such a stretch, as *Step* does when it finds

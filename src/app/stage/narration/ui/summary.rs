@@ -1,14 +1,15 @@
 //! Draws the [narration](crate::app::stage::narration) beside the cluster: the headline, the sentence below it,
 //! buttons such as *Why?* and *Undo*, and the hint.
 
+use super::answer::{caption_heading, evidence_list};
 use super::results::ResultTableView;
 use crate::app::common::ui::button::{Button, ButtonKind};
-use crate::app::common::ui::recap::recap_list;
 use crate::app::common::ui::sentence::{SentenceMsg, render_sentence};
 use crate::app::stage::narration::model::caption::Caption;
 use crate::app::stage::narration::model::differences::Differences;
 use crate::app::stage::narration::model::hint::Hint;
-use crate::app::stage::narration::model::{answered_results, spoken_move};
+use crate::app::stage::narration::model::{answer_evidence, spoken_move};
+use crate::app::stage::narration::view::answer_lines::Evidence;
 use crate::app::stage::playback::model::player::PlaybackMsg;
 use crate::app::stage::run::model::branch_message::BranchMsg;
 use crate::app::stage::run::model::controls::Controls;
@@ -20,11 +21,7 @@ use crate::app::stage::saved_runs::model::current::RunsMsg;
 use crate::label;
 use crate::report::narration::summary;
 use std::rc::Rc;
-use unicode_width::UnicodeWidthStr;
 use yew::prelude::*;
-
-/// A wider caption is set in smaller type.
-const LARGE_CAPTION_WIDTH_MAX: usize = 100;
 
 #[derive(Clone, PartialEq, Properties)]
 pub struct NarrationPanelProps {
@@ -59,7 +56,7 @@ pub struct NarrationPanelProps {
     /// Whether the run has stopped at the answer to that question.
     pub is_at_answer: bool,
     /// What has happened between the question and that answer.
-    pub results: Vec<String>,
+    pub evidence: Evidence,
     /// Whether the page shows only that question and its answer, without the playback controls.
     pub withholds_controls: bool,
     /// Whether the page is arranged for the reader of a link, who can ask for the tools.
@@ -100,25 +97,16 @@ pub fn NarrationPanel(props: &NarrationPanelProps) -> Html {
                 { render(&narration.headline) }
             </h1>
         },
-        Some(Caption { text, is_note, has_headline }) => {
-            let size = (text.width() > LARGE_CAPTION_WIDTH_MAX).then_some("long");
-            html! {
-                <>
-                    <h1
-                        class={classes!("headline", if *is_note { "sender-note" } else { "run-names" }, size)}
-                        tabindex="-1"
-                        data-announce="true"
-                    >
-                        { text.clone() }
-                    </h1>
-                    if *has_headline {
-                        <p class={classes!("says", "result", alarm)} data-announce="true">
-                            { render(&narration.headline) }
-                        </p>
-                    }
-                </>
-            }
-        }
+        Some(Caption { text, kind, has_headline }) => html! {
+            <>
+                { caption_heading(text, *kind) }
+                if *has_headline {
+                    <p class={classes!("says", "result", alarm)} data-announce="true">
+                        { render(&narration.headline) }
+                    </p>
+                }
+            </>
+        },
     };
     html! {
         <>
@@ -140,7 +128,7 @@ pub fn NarrationPanel(props: &NarrationPanelProps) -> Html {
                     { render(narration.line()) }
                 }
             </p>
-            { recap_list(&props.results, label!("answer-results")) }
+            { evidence_list(&props.evidence) }
             if let Some(table) = &props.differences.table {
                 <ResultTableView table={table.clone()} />
             }
@@ -269,7 +257,7 @@ pub fn panel(
             has_result_ahead={is_at_note && run.question_ending_ahead().is_some()}
             is_live_note={is_at_note && run.live_route().is_some()}
             {is_at_answer}
-            results={if is_at_answer { answered_results(run) } else { Vec::new() }}
+            evidence={if is_at_answer { answer_evidence(run) } else { Evidence::default() }}
             withholds_controls={run.withholds_controls()}
             is_for_reader={run.is_for_reader()}
             way_back={run.toolbar.option_change.as_ref().filter(|_| has_buttons).map(|change| change.way_back())}

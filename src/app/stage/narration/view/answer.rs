@@ -98,7 +98,11 @@ impl Answer {
         } else {
             tr!("answer-committed", term = term_name, count = holders(sim, write.offset, write.entry).len())
         };
-        Some(Self { headline: tr!("headline-committed", write = linked_entry(write)), explanation, lesson: None })
+        Some(Self {
+            headline: tr!("headline-committed", write = linked_entry(session, write)),
+            explanation,
+            lesson: None,
+        })
     }
 }
 

@@ -1,12 +1,13 @@
-//! Lists what has happened between a shared question and its answer: the author's moves, the results, and the writes
-//! that are still undecided.
+//! Lists what has happened between a shared question and its ending: the author's moves and the results. The list ends
+//! with the step at that ending.
 
+use crate::app::stage::steps::view::list::last_event;
 use crate::app::stage::steps::view::move_names::series_name;
 use crate::app::stage::steps::view::recap::{is_listed_move, pending_write_lines};
 use crate::app::stage::steps::view::result_names::{Span, result_names};
 use crate::label;
 use crate::milestone::{Milestone, summarise, undecided_writes};
-use crate::moves::series_of;
+use crate::moves::{series_at, series_of};
 use crate::report::wording;
 use crate::session::Session;
 use std::ops::RangeInclusive;
@@ -36,13 +37,16 @@ fn failed_elections_line(results: &[Milestone]) -> Option<String> {
     (campaigns.count() > 1).then(|| label!(message_id))
 }
 
-fn result_lines(session: &Session, positions: RangeInclusive<u64>) -> Vec<String> {
-    // The lines are not about single logs, unless a write is deleted from one.
-    let is_listed = |milestone: &Milestone| match milestone {
+/// The lines are not about single logs, unless a write is deleted from one.
+fn is_listed(milestone: &Milestone) -> bool {
+    match milestone {
         Milestone::LogChanged { deleted, .. } => !deleted.is_empty(),
         Milestone::CommitLearned { .. } | Milestone::TooFewVotes { .. } => false,
         _ => true,
-    };
+    }
+}
+
+fn result_lines(session: &Session, positions: RangeInclusive<u64>) -> Vec<String> {
     let milestones = session.milestones(positions).into_iter().map(|reached| reached.milestone);
     let results = summarise(milestones.filter(is_listed).collect());
     let names = |results: &[Milestone]| -> Vec<String> {
@@ -64,19 +68,65 @@ fn result_lines(session: &Session, positions: RangeInclusive<u64>) -> Vec<String
     lines
 }
 
-/// The lines up to the current moment.
-pub fn answer_lines(session: &Session, question_position: u64) -> Vec<String> {
-    let mut start = question_position.max(session.begun().saturating_sub(EVENTS_MAX));
+/// The name of the step that the run has just taken: its last result, or else the move or the event itself.
+pub fn step_name(session: &Session) -> String {
+    let results = session.milestones_at(session.begun());
+    let last_name = |results: &[Milestone]| result_names(session, results, Span::Round).pop();
+    let main_results = summarise(results.iter().filter(|result| is_listed(result)).cloned().collect());
+    if let Some(name) = last_name(&main_results).or_else(|| last_name(&results)) {
+        return wording::plain(session, &name);
+    }
+    match series_at(session.commands(), session.begun()) {
+        Some(series) if series.end() == session.begun() && is_listed_move(session, series) => {
+            series_name(session, series)
+        }
+        _ => last_event(session).map(|(_, name)| name).unwrap_or_default(),
+    }
+}
+
+/// What the run shows in support of an answer.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Evidence {
+    /// The moves and the results since the question. Empty if nothing has played.
+    pub steps: Vec<String>,
+    /// The writes that are neither committed nor lost, and where they are.
+    pub undecided: Vec<String>,
+}
+
+impl Evidence {
+    /// The evidence up to the current moment.
+    pub fn since(session: &Session, question_position: u64) -> Self {
+        if session.position() <= question_position {
+            return Self::default();
+        }
+        let undecided = pending_write_lines(session, &undecided_writes(session.sim()), "answer-undecided");
+        Self { steps: step_lines(session, question_position), undecided }
+    }
+}
+
+fn step_lines(session: &Session, question_position: u64) -> Vec<String> {
+    let first_examined = question_position.max(session.begun().saturating_sub(EVENTS_MAX));
     let commands = session.past_commands();
-    let later_commands = &commands[commands.partition_point(|placed| placed.step < start)..];
+    let later_commands = &commands[commands.partition_point(|placed| placed.step < first_examined)..];
     let moves: Vec<_> = series_of(later_commands).filter(|&series| is_listed_move(session, series)).collect();
+    let (omitted_moves, listed_moves) = moves.split_at(moves.len().saturating_sub(MOVES_MAX));
     let mut lines = Vec::new();
-    for &series in &moves[moves.len().saturating_sub(MOVES_MAX)..] {
+    if first_examined > question_position {
+        lines.push(label!("answer-earlier-events", count = first_examined - question_position));
+    }
+    if !omitted_moves.is_empty() {
+        lines.push(label!("answer-earlier-moves", count = omitted_moves.len()));
+    }
+    let mut start = first_examined;
+    for &series in listed_moves {
         lines.extend(result_lines(session, start + 1..=series.start()));
         lines.push(series_name(session, series));
         start = series.start();
     }
-    lines.extend(result_lines(session, start + 1..=session.begun()));
-    lines.extend(pending_write_lines(session, &undecided_writes(session.sim()), "answer-undecided"));
+    let last_step = step_name(session);
+    lines.extend(result_lines(session, start + 1..=session.begun()).into_iter().filter(|line| *line != last_step));
+    if lines.last() != Some(&last_step) {
+        lines.push(last_step);
+    }
     lines
 }

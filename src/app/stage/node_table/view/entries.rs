@@ -201,6 +201,9 @@ impl Logs for RunLogs<'_> {
 
     fn command(&self, row: usize, offset: u64, is_full: bool) -> String {
         let Some(log) = self.node_logs[row].as_ref().map(|node_log| node_log.log) else { return String::new() };
+        if log.get(offset).is_some_and(|entry| self.session.has_invented_value(offset, entry.epoch)) {
+            return String::new();
+        }
         let is_full = is_full && self.has_commands;
         let is_retry = log.get(offset).is_some_and(|entry| is_retry(self.session.sim(), offset, entry.epoch));
         match log.get(offset).map(|entry| entry.payload) {

@@ -1,11 +1,11 @@
-//! The values of the URL parameter `compare`. A link holds only one run, so a compared branch, or the original of a run
-//! with other options, travels in this parameter, encoded like a fragment.
+//! The values of the URL parameter `compare`. A compared branch, or the original of a run with other options, travels
+//! in this parameter. It is encoded like the first run of the link, and has a checksum of its own.
 
+use crate::document::input::decode_fragment;
 use crate::scenario::Run;
+use crate::scenario::link::FRAGMENT_MAX;
 use crate::session::{SavedBranch, Session};
 
-/// Servers reject long queries.
-const VALUE_CHARS_MAX: usize = 2_000;
 /// The most events that are replayed to open a compared branch, so that the page stays responsive.
 const EVENTS_MAX: u64 = 200_000;
 
@@ -13,17 +13,17 @@ fn is_short(run: &Run) -> bool {
     run.position <= EVENTS_MAX && run.commands.last().is_none_or(|action| action.step <= EVENTS_MAX)
 }
 
-/// `None` if the run is too long. A query reaches the server, so the value has no text that the user has typed.
+/// `None` if the run is too long. The title, the names and the note are those of the first run.
 pub fn run_value(mut run: Run) -> Option<String> {
     run.title.clear();
     run.names.clear();
     run.chapters.clear();
-    is_short(&run).then(|| run.to_link()).filter(|value| value.len() <= VALUE_CHARS_MAX)
+    is_short(&run).then(|| run.to_link()).filter(|value| value.len() <= FRAGMENT_MAX)
 }
 
 /// The run that a value holds, unless it is damaged or too long.
 pub fn linked_run(value: &str) -> Option<Run> {
-    Run::from_link(value).ok()?.filter(is_short)
+    decode_fragment(value).ok()?.filter(is_short)
 }
 
 /// The id of the branch that a value names. If the session has no such branch, it is added. `None` if the value is

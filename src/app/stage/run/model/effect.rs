@@ -13,9 +13,8 @@ use crate::app::stage::saved_runs::model::current::RunsMsg;
 use crate::lesson::story::Bidder;
 use crate::lesson::walkthrough::{Step, Walkthrough};
 use crate::raft::ReplicaId;
-use crate::scenario::Run;
+use crate::scenario::{ChosenEnding, Run};
 use crate::session::Session;
-use crate::session::{AuthorNote, ChosenAnswer};
 use crate::sim::{Command, EventName, Plan};
 use crate::text::{Failure, Notice};
 
@@ -27,6 +26,15 @@ pub enum Redraw {
     Motion,
     /// The components must render again.
     All,
+}
+
+/// A change to one part of the note or the question in *Share*.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum NoteEdit {
+    Text(String),
+    HidesAnswer(bool),
+    Answer(String),
+    Ending(ChosenEnding),
 }
 
 /// A change that a feature requests.
@@ -95,12 +103,11 @@ pub enum Effect {
     Branches(BranchMsg),
     /// Sets the title of the run.
     Rename(String),
-    /// Sets the note or the question for those who receive the run.
-    SetNote(AuthorNote),
+    /// Changes the note or the question for those who receive the run.
+    EditNote(NoteEdit),
     /// Moves that note to the moment that *Share* is set to.
     MoveNote,
     GoToNote,
-    ChooseAnswer(ChosenAnswer),
     /// Navigates or answers in a lesson.
     Lesson(LessonMsg),
     Challenge(ChallengeMsg),
@@ -113,7 +120,7 @@ pub enum Effect {
     ShowDisk(Option<ReplicaId>),
     /// Shows the protocol view with this pane, or else the simple view.
     ShowPane(Option<Pane>),
-    /// Shows a pane that the user has not asked for.
+    /// Opens the protocol view at a pane, although the user has not asked for it.
     SuggestPane(Pane),
     /// Changes an option of the protocol view.
     Protocol(ProtocolMsg),

@@ -1,15 +1,15 @@
 //! Finds where playback stops after the question in a shared link.
 //!
 //! The sender attaches a question to a moment, such as "Will this write survive?". The recipient answers, and the run
-//! plays to its *ending*: the position at which the outcome is visible. Unless the link names that position, it is
-//! found by simulating ahead.
+//! plays to its *ending*: the position at which the outcome is visible. Unless the author has chosen that position,
+//! it is found by simulating ahead.
 
 use crate::explain::durability::has_guarantees;
 use crate::explain::is_leader_undisturbed;
 use crate::milestone::{LogEntry, Milestone, doomed_writes, is_committed, undecided_writes};
 use crate::raft::Payload;
 use crate::scenario::Chapter;
-use crate::session::{ChosenAnswer, Session};
+use crate::session::Session;
 use crate::sim::{ClientOperation, ClientRequest, Command, Sim};
 use std::mem::replace;
 
@@ -21,14 +21,15 @@ const EVENTS_MAX: u64 = 5_000;
 /// timeout, but for at most this many events.
 const QUIET_EVENTS_MAX: u64 = 200;
 
-/// Where *See what happens* stops. For a note that no result follows, that is the note's own position.
+/// Where *See what happens* stops. For a question without playback, and for a note that no result follows, that is its
+/// own position.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Ending {
     pub position: u64,
     /// Whether the answer is who can become leader. The position is then that of the question.
     pub is_next_leader: bool,
-    /// Whether the link names it.
-    pub is_from_link: bool,
+    /// Whether the reader has asked for an answer that needs no playback, and has stayed at its moment.
+    pub is_revealed: bool,
     /// The run for which the ending was computed.
     pub run: RunIdentity,
     /// Whether the user has paused elsewhere or continued past the answer.
@@ -42,17 +43,6 @@ pub struct RunIdentity {
     pub generation: u64,
     pub branch: u32,
     pub action_count: usize,
-}
-
-impl Ending {
-    pub const fn answer(self) -> ChosenAnswer {
-        if self.is_next_leader { ChosenAnswer::NextLeader } else { ChosenAnswer::Until(self.position) }
-    }
-
-    /// The value of the URL parameter `until`; `None` for a default ending.
-    pub fn until_parameter(self) -> Option<String> {
-        self.is_from_link.then(|| self.answer().to_string())
-    }
 }
 
 /// A copy of a run that goes on from a position, within the limits of a search.
@@ -241,7 +231,7 @@ fn quiet_ending(session: &Session, start: u64) -> u64 {
     session.position()
 }
 
-/// The ending if the link names none. It depends only on the run, so the sender and the recipient get the same one.
+/// The ending if the author has chosen none. It depends only on the run, so the sender and the recipient get the same one.
 ///
 /// The question is taken to be about the writes that are open at `question_position`. If there are none, it is about
 /// what the sender's last action leaves undecided: writes first, then an election, and then any other result.

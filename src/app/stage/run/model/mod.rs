@@ -5,6 +5,7 @@ pub mod addition;
 pub mod branch_message;
 pub mod compared_link;
 pub mod comparison;
+mod concealment;
 pub mod context;
 pub mod control;
 pub mod controls;

@@ -32,6 +32,13 @@ pub enum Pane {
     Modes,
 }
 
+impl Pane {
+    /// Whether it says how the run can go on, so that an open question hides it.
+    pub const fn is_prediction(self) -> bool {
+        matches!(self, Self::Election | Self::Entries)
+    }
+}
+
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ProtocolMsg {
     Show(Pane),
@@ -47,6 +54,8 @@ pub struct ProtocolView {
     pub pane: Pane,
     /// The pane that has opened by itself, until the user selects one.
     pub(crate) suggested_pane: Option<Pane>,
+    /// Whether the whole view has opened by itself, and the user has selected neither a view nor a tab since.
+    pub(crate) has_opened_by_itself: bool,
     pub spacing: Spacing,
     /// An index into `EVENT_WIDTHS_REM`.
     zoom_level: usize,
@@ -72,6 +81,7 @@ impl Default for ProtocolView {
         Self {
             pane: Pane::default(),
             suggested_pane: None,
+            has_opened_by_itself: false,
             spacing: Spacing::default(),
             zoom_level: 1,
             first_entry: None,
@@ -89,7 +99,10 @@ impl Default for ProtocolView {
 impl ProtocolView {
     pub fn update(&mut self, msg: ProtocolMsg) {
         match msg {
-            ProtocolMsg::Show(pane) => (self.pane, self.suggested_pane, self.found_rule) = (pane, None, None),
+            ProtocolMsg::Show(pane) => {
+                (self.pane, self.suggested_pane, self.found_rule) = (pane, None, None);
+                self.has_opened_by_itself = false;
+            }
             ProtocolMsg::Spacing(spacing) => self.spacing = spacing,
             ProtocolMsg::Zoom(true) => self.zoom_level = (self.zoom_level + 1).min(EVENT_WIDTHS_REM.len() - 1),
             ProtocolMsg::Zoom(false) => self.zoom_level = self.zoom_level.saturating_sub(1),

@@ -9,8 +9,14 @@ use super::ending::Ending;
 use crate::app::common::model::route::Route;
 use crate::app::stage::playback::model::moment::ExactMoment;
 use crate::app::stage::playback::model::recorded::is_setup;
-use crate::scenario::Chapter;
-use crate::session::Session;
+use crate::scenario::{Chapter, plain_lines};
+use crate::session::NOTE_CHARS_MAX;
+
+/// The author's answer to a question, ready to be displayed. `None` if they have written none.
+pub fn written_answer(question: &Chapter) -> Option<String> {
+    let text = plain_lines(&question.answer, NOTE_CHARS_MAX);
+    (question.is_question() && !text.is_empty()).then_some(text)
+}
 
 impl<'a> RunContext<'a> {
     /// The run's question, answered or not. A run stores it as its only chapter; several chapters are captions.
@@ -19,6 +25,14 @@ impl<'a> RunContext<'a> {
             (Some(live), _) => Some(&live.chapter),
             (None, [question]) => Some(question),
             (None, _) => None,
+        }
+    }
+
+    /// The same with its author's answer and ending, as far as they apply to the branch on screen.
+    pub(crate) fn whole_question(&self) -> Option<Chapter> {
+        match &self.view_state.live_question {
+            Some(live) => Some(live.chapter.clone()),
+            None => self.session?.received_question(),
         }
     }
 
@@ -50,7 +64,9 @@ impl<'a> RunContext<'a> {
         let is_at_linked_moment =
             session.position() == question.position && session.sim().tasks_into() == self.linked_moment()?.tasks;
         let is_at_question = session.begun() == question.position || is_at_linked_moment;
-        (is_at_question && self.lesson_player.answer().is_none() && !self.playback.is_active()).then_some(question)
+        let is_answered = self.lesson_player.answer().is_some()
+            || self.view_state.question_ending.is_some_and(|ending| ending.is_revealed);
+        (is_at_question && !is_answered && !self.playback.is_active()).then_some(question)
     }
 
     /// The unanswered question, also while the user watches what led to it. The narration could give its answer away.
@@ -60,7 +76,7 @@ impl<'a> RunContext<'a> {
         if is_watched && self.lesson_player.answer().is_none() { Some(question) } else { self.question() }
     }
 
-    fn is_asking(&self) -> bool {
+    pub(super) fn is_asking(&self) -> bool {
         self.asked_question().is_some_and(Chapter::is_question)
     }
 
@@ -72,28 +88,6 @@ impl<'a> RunContext<'a> {
     /// The note, while the run is paused at its moment. A task shows its sender's note in its own card.
     pub(crate) fn shown_note(&self) -> Option<&'a Chapter> {
         self.question().filter(|chapter| !chapter.is_question() && self.lesson_player.course().is_none())
-    }
-
-    /// Whether the steps, the timeline and the diagrams leave out what is yet to come. A note may be a prompt, such as
-    /// "Predict the winner", so they do until its result has been reached.
-    pub(crate) fn conceals_future(&self) -> bool {
-        let Some((session, note)) = self.session.zip(self.asked_question()).filter(|_| self.has_note()) else {
-            return false;
-        };
-        let has_future = session.length() > note.position || !session.scheduled().is_empty();
-        let is_before_result = |ending: Ending| session.position() < ending.position.max(note.position + 1);
-        has_future && self.view_state.question_ending.is_some_and(is_before_result)
-    }
-
-    /// Whether the page leaves out what predicts the run, such as *Outcomes* and the previews of pending events. It does
-    /// while a question is open, and until the result that follows a note has been played.
-    pub(crate) fn hides_predictions(&self) -> bool {
-        let is_before_result = |((session, ending), note): ((&Session, Ending), &Chapter)| {
-            ending.position > note.position && session.position() < ending.position
-        };
-        let note = self.asked_question().filter(|_| self.has_note());
-        self.has_open_question()
-            || self.session.zip(self.view_state.question_ending).zip(note).is_some_and(is_before_result)
     }
 
     /// Whether to offer *Watch from the start*: a shared run is unchanged, and paused at or before its shared moment.
@@ -113,7 +107,13 @@ impl<'a> RunContext<'a> {
             && session.position() <= moment.position
     }
 
-    /// Whether the answer to the question is who can become leader, so that the run stays where it is.
+    /// Whether the run stays where it is when the reader asks for the answer.
+    pub(crate) fn answers_without_playback(&self) -> bool {
+        let Some((question, ending)) = self.asked_question().zip(self.view_state.question_ending) else { return false };
+        question.is_question() && ending.position == question.position
+    }
+
+    /// Whether the answer to the question is who can become leader.
     pub(crate) fn answers_with_next_leader(&self) -> bool {
         self.view_state.question_ending.is_some_and(|ending| ending.is_next_leader)
     }
@@ -128,7 +128,15 @@ impl<'a> RunContext<'a> {
     pub(crate) fn is_at_question_ending(&self) -> bool {
         let Some((session, ending)) = self.session.zip(self.view_state.question_ending) else { return false };
         let is_after_question = self.asked_question().is_some_and(|question| question.position < ending.position);
-        session.position() == ending.position && is_after_question && !self.playback.is_active()
+        session.position() == ending.position && (is_after_question || ending.is_revealed) && !self.playback.is_active()
+    }
+
+    /// The answer in its author's words, once the reader has asked for it and for as long as it is on screen.
+    pub(crate) fn written_answer(&self) -> Option<String> {
+        if !self.is_at_question_ending() && !self.shows_next_leader_answer() {
+            return None;
+        }
+        written_answer(&self.whole_question()?)
     }
 
     /// Whether the toolbar and the playback controls are hidden, so that the question and its answer have the screen.

@@ -130,8 +130,6 @@ pub struct ViewState {
     pub(crate) requested_viewer: Option<String>,
     /// The URL parameter `beat`, which names a sentence of a chapter. It waits here until the lesson has loaded.
     pub(crate) requested_beat: Option<String>,
-    /// The URL parameter `until`, which becomes `question_ending` once the run has opened.
-    pub(crate) requested_ending: Option<String>,
     /// The URL parameters `panel`, `compare`, `left` and `right`. They wait here until the run has opened.
     pub(crate) requested_panel: Option<String>,
     pub(crate) requested_comparison: Option<String>,
@@ -141,6 +139,8 @@ pub struct ViewState {
     /// A shared link can ask a question about its run. This is where playback stops after the user has answered.
     pub(crate) question_ending: Option<Ending>,
     pub(crate) live_question: Option<LiveQuestion>,
+    /// Whether the QR code of a question has been shown in this visit, so that a class may be watching.
+    pub(crate) has_shown_code: bool,
     pub(crate) tools: Tools,
     /// The node that *Disks* is about; `None` for all nodes.
     pub(crate) disk_node: Option<ReplicaId>,

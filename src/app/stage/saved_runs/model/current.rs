@@ -47,6 +47,12 @@ struct OpenRun {
     save_state: SaveState,
 }
 
+impl OpenRun {
+    fn is_unused(&self) -> bool {
+        !self.is_guest && self.session.length() == 0 && !has_edits(&self.session)
+    }
+}
+
 /// Opens or deletes a run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum RunsMsg {
@@ -267,13 +273,10 @@ impl Runs {
     }
 
     /// Replaces the current run with a new one, unless that is invalid.
-    pub(crate) fn start(&mut self, run: Run, environment: &mut dyn PageEnvironment) -> Notice {
+    pub(crate) fn start(&mut self, run: Run, environment: &mut dyn PageEnvironment) -> Option<Notice> {
         match Session::from_run(run) {
-            Ok(session) => {
-                self.begin(session, environment);
-                self.warning().unwrap_or(Notice::Replaced)
-            }
-            Err(error) => Notice::CannotOpen(error.into()),
+            Ok(session) => self.begin(session, environment),
+            Err(error) => Some(Notice::CannotOpen(error.into())),
         }
     }
 
@@ -517,10 +520,11 @@ impl Runs {
         }
     }
 
-    /// Shows a run and makes it the user's own. The user can return to the previous one.
-    pub fn begin(&mut self, session: Session, environment: &mut dyn PageEnvironment) {
+    /// Shows a run and makes it the user's own. The notice offers the way back, if that leads to any work.
+    pub fn begin(&mut self, session: Session, environment: &mut dyn PageEnvironment) -> Option<Notice> {
         self.count_replacement();
         self.replace(session, SaveState::default(), environment);
+        self.warning().or_else(|| self.previous_runs.last().filter(|run| !run.is_unused()).map(|_| Notice::Replaced))
     }
 
     /// Shows `session` as the user's own run and saves it. The runs that it displaces are remembered for *Back*.
@@ -543,8 +547,7 @@ impl Runs {
     /// Keeps a run in memory. One that could not be saved is never dropped.
     fn remember_for_back(&mut self, open_run: OpenRun) {
         // An unused cluster, such as one between two changes of protocol, must not stand before the user's work.
-        let is_unused = !open_run.is_guest && open_run.session.length() == 0 && !has_edits(&open_run.session);
-        if is_unused && !self.previous_runs.is_empty() {
+        if open_run.is_unused() && !self.previous_runs.is_empty() {
             return;
         }
         self.previous_runs.push(open_run);

@@ -5,7 +5,6 @@ use super::writes::Rejection;
 use crate::app::stage::cluster::view::walls::Wall;
 use crate::lesson::story::leaders;
 use crate::milestone::{LogEntry, is_retry};
-use crate::report::entry_names::listed_name;
 use crate::report::flights::{find_flight, message_of, triggering_event};
 use crate::report::rpc::{carried_entries, checked_offset};
 use crate::session::Session;
@@ -15,7 +14,7 @@ use std::collections::BTreeMap;
 #[derive(Debug, Default)]
 pub struct Delivery {
     /// The names of the writes in the message.
-    pub writes: Vec<String>,
+    pub writes: Vec<LogEntry>,
     /// Whether its receiver makes the consistency check. A leader rejects a rival of its own term without it.
     pub checks_log: bool,
     /// The wall through which it has come.
@@ -33,7 +32,7 @@ impl Delivery {
         let entries =
             entries.map(|(offset, &entry)| LogEntry { offset, entry, is_retry: is_retry(sim, offset, entry.epoch) });
         Some(Self {
-            writes: entries.filter_map(|entry| listed_name(&entry)).collect(),
+            writes: entries.filter(LogEntry::is_write).collect(),
             checks_log: leaders(sim).all(|(leader, _)| leader != to)
                 && flight.is_some_and(|flight| checked_offset(&flight.message, from).is_some()),
             wall: Wall::between(sim, from, to),

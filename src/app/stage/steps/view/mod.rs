@@ -7,5 +7,6 @@ pub mod moves;
 pub mod names;
 pub mod recap;
 pub mod result_names;
+pub mod settings;
 pub mod shown;
 mod writes;

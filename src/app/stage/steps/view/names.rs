@@ -3,11 +3,12 @@
 
 use super::deliveries::Delivery;
 use super::result_names::{Span, control_entry_names, result_names};
+use super::settings::setting_name;
 use super::writes::{self, Rejection};
 use crate::explain::{Change, change};
 use crate::milestone::{DefeatCause, Milestone};
 use crate::raft::{MemberChange, NoteCategory, ReplicaId, RoleKind, StateMachineRequest, TaskKind, Traffic, Verdict};
-use crate::report::entry_names::message_name;
+use crate::report::entry_names::{list_writes, message_name};
 use crate::report::flights::triggering_event;
 use crate::report::inputs::{SHORT_TEXT_INPUTS_MAX, is_notable, told_inputs};
 use crate::report::rpc::MessageNamer;
@@ -28,6 +29,17 @@ fn command_template(command: Command) -> Option<NameTemplate> {
     let label_id = match command {
         // An event that runs early is named after what it does. A membership change needs a set of nodes.
         Command::RunNow { .. } | Command::ChangeMembers { .. } => return None,
+        // These have a number, which `setting_name` gives.
+        Command::SetTimeout { .. }
+        | Command::PushBack { .. }
+        | Command::Delay { .. }
+        | Command::SpaceTimers { apart_us: 1.. }
+        | Command::SetClock { .. }
+        | Command::SetRate { every_us: 1.., .. }
+        | Command::SetLink { .. }
+        | Command::SetSyncInterval { .. }
+        | Command::SetDurations { .. }
+        | Command::StallDisk { duration_us: 1.., .. } => return None,
         Command::Crash { .. } => "step-crashes",
         Command::Restart { is_wiped: true, .. } => "step-wiped",
         Command::Restart { .. } => "step-starts",
@@ -47,34 +59,22 @@ fn command_template(command: Command) -> Option<NameTemplate> {
         Command::Ask { request: StateMachineRequest::Register, .. } => "step-session",
         Command::AddClient { .. } => "step-client",
         Command::SetRate { every_us: 0, .. } => "step-writes-stop",
-        Command::SetRate { .. } => "step-writes",
         // The sides are numbered from 0, so a last side of 0 means that all nodes are together.
         Command::Partition { groups } if groups.last() > 0 => "step-partition",
         Command::Partition { .. } => "step-partition-ends",
         Command::Heal => "step-heals",
         Command::SetCut { from, to, is_cut: true } => return Some(("step-blocked", to, from)),
         Command::SetCut { from, to, .. } => return Some(("step-restored", to, from)),
-        Command::SetLink { .. } => "step-link",
         Command::Drop { from, to, .. } => return Some(("step-dropped", to, from)),
         Command::SetHeld { from, to, is_held: true, .. } => return Some(("step-held", to, from)),
         Command::SetHeld { from, to, .. } => return Some(("step-released", to, from)),
         Command::Duplicate { from, to, .. } => return Some(("step-duplicated", to, from)),
-        Command::Delay { from, to, .. } | Command::PushBack { event: EventName::Delivery { from, to, .. }, .. } => {
-            return Some(("step-delayed", to, from));
-        }
         Command::Swap { .. } => "step-swapped",
-        Command::PushBack { event: EventName::Task { .. }, .. } => "step-task-delayed",
-        Command::PushBack { .. } | Command::SetTimeout { .. } => "step-timer-set",
         Command::SpaceTimers { apart_us: 0 } => "step-aligned",
-        Command::SpaceTimers { .. } => "step-staggered",
-        Command::SetClock { .. } => "step-clock",
         Command::Cancel { .. } => "step-cancelled",
         Command::Edit { .. } => "step-edited",
         Command::NumberEntries => "step-logs",
-        Command::SetSyncInterval { .. } => "step-sync-interval",
-        Command::SetDurations { .. } => "step-durations",
         Command::StallDisk { duration_us: 0, .. } => "step-stall-ends",
-        Command::StallDisk { .. } => "step-stall",
         Command::TakeBackup { .. } => "step-backup",
         Command::RestartFromBackup { .. } => "step-from-backup",
         Command::RestartTruncated { .. } => "step-damaged",
@@ -225,6 +225,7 @@ fn action_name(session: &Session, command: Command) -> Option<Sentence> {
     writes::direct_write(command)
         .or_else(|| writes::client_write(session, command))
         .or_else(|| membership_request(session, command))
+        .or_else(|| setting_name(session, command))
         .or_else(|| command_template(command).map(sentence))
 }
 
@@ -281,7 +282,10 @@ fn input_name(session: &Session, input: &Input, contents: &StepContents) -> Opti
         return Some((sentence(template), matches!(change, Some(Change::Counted { .. }))));
     }
     let Delivery { writes, checks_log, .. } = &contents.delivery;
-    Some((Rejection::find(&input.events)?.name(writes, *checks_log, wording::words(session).epoch), false))
+    Some((
+        Rejection::find(&input.events)?.name(list_writes(session, writes), *checks_log, wording::words(session).epoch),
+        false,
+    ))
 }
 
 /// Drops the results that the name of an input includes: the append of a write that the user has sent, and the stepping

@@ -3,7 +3,7 @@
 use crate::label;
 use crate::milestone::{Campaign, DefeatCause, LogEntry, Milestone, Read, Reconfiguration, StepDownReason};
 use crate::raft::{ReadWait, ReplicaId, ReplicaSet};
-use crate::report::entry_names::{control_entry_name, list_writes, read_result};
+use crate::report::entry_names::{control_entry_name, list_writes, list_writes_as_subject, read_result};
 use crate::report::refusals::refusal_name;
 use crate::report::rpc::request_name;
 use crate::report::wording::{self, language, phrases};
@@ -47,8 +47,16 @@ fn step_down_name(session: &Session, node: ReplicaId, reason: StepDownReason) ->
 }
 
 /// What some nodes did to the writes in their logs. `subject` names them.
-fn log_change_name(subject: Sentence, deleted: &[LogEntry], appended: &[LogEntry], span: Span) -> Option<Sentence> {
-    Some(match (list_writes(deleted), list_writes(appended), span) {
+fn log_change_name(
+    session: &Session,
+    subject: Sentence,
+    deleted: &[LogEntry],
+    appended: &[LogEntry],
+    span: Span,
+) -> Option<Sentence> {
+    let new_writes =
+        if span == Span::Round { list_writes_as_subject(session, appended) } else { list_writes(session, appended) };
+    Some(match (list_writes(session, deleted), new_writes, span) {
         (Some(old), Some(new), Span::Event) => {
             tr!("step-replaces-writes", node = subject, old = old, new = new).capital()
         }
@@ -92,12 +100,17 @@ fn result_name(session: &Session, milestone: &Milestone, span: Span) -> Option<S
     let phrases = phrases(session);
     let about = |message_id, node| tr!(for phrases, message_id, node = language().who(node)).capital();
     let about_writes = |message_id, writes: &[LogEntry]| {
-        Some(tr!(for phrases, message_id, writes = list_writes(writes)?, count = writes.len()))
+        Some(tr!(for phrases, message_id, writes = list_writes_as_subject(session, writes)?, count = writes.len()))
     };
     let about_nodes_and_writes = |message_id, nodes, entries: &[LogEntry]| {
         Some(
-            tr!(message_id, node = phrases.nodes(nodes), writes = list_writes(entries)?, count = entries.len())
-                .capital(),
+            tr!(
+                message_id,
+                node = phrases.nodes(nodes),
+                writes = list_writes(session, entries)?,
+                count = entries.len()
+            )
+            .capital(),
         )
     };
     Some(match *milestone {
@@ -116,12 +129,14 @@ fn result_name(session: &Session, milestone: &Milestone, span: Span) -> Option<S
         Milestone::SteppedDown { node, reason, .. } => step_down_name(session, node, reason),
 
         Milestone::LogChanged { nodes, ref deleted, ref appended } => {
-            log_change_name(phrases.nodes(nodes), deleted, appended, span)?
+            log_change_name(session, phrases.nodes(nodes), deleted, appended, span)?
         }
         Milestone::EntriesForgotten { node, ref entries } => {
             about_nodes_and_writes("step-forgets-writes", ReplicaSet::only(node), entries)?
         }
-        Milestone::OnMajority { ref writes } => tr!(for phrases, "round-majority", writes = list_writes(writes)?),
+        Milestone::OnMajority { ref writes } => {
+            tr!(for phrases, "round-majority", writes = list_writes_as_subject(session, writes)?)
+        }
         Milestone::Committed { node, ref entries } => {
             about_nodes_and_writes("step-commits-writes", ReplicaSet::only(node), entries)?
         }

@@ -60,11 +60,11 @@ impl Rejection {
         (is_from_leader && is_refusal).then_some(Self { node, sender, is_for_old_term: request.epoch < response.epoch })
     }
 
-    /// `writes` are those in the request, and `checks_log` says whether its receiver has made the consistency check.
-    pub fn name(self, writes: &[String], checks_log: bool, term_word: &'static str) -> Sentence {
+    /// `writes` lists those in the request, and `checks_log` says whether its receiver has made the consistency check.
+    pub fn name(self, writes: Option<String>, checks_log: bool, term_word: &'static str) -> Sentence {
         let node = language().who(self.node);
         let other = language().who(self.sender);
-        match list(writes) {
+        match writes {
             _ if self.is_for_old_term => tr!("step-rejects-term", node = node, other = other, term_word = term_word),
             Some(writes) if checks_log => tr!("step-rejects-writes", node = node, writes = writes),
             None if checks_log => tr!("step-rejects-log", node = node, other = other),

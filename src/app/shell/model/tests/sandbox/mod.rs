@@ -6,6 +6,7 @@ mod comparing;
 mod every_action;
 mod fair_faults;
 mod first_hour;
+mod givens;
 mod kraft_election;
 mod lasting_obstacles;
 mod late_messages;
@@ -32,6 +33,7 @@ mod vote_counts;
 mod walls;
 mod watching;
 mod writes;
+mod written_answers;
 
 use super::Visit;
 use super::tab::Random;

@@ -8,12 +8,13 @@ use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::model::page::Page;
 use crate::app::shell::model::tests::questions::SEE_WHAT_HAPPENS;
 use crate::app::shell::model::tests::tab::BrowserTab;
-use crate::app::stage::run::model::effect::Effect;
+use crate::app::stage::run::model::effect::{Effect, NoteEdit};
 use crate::app::stage::steps::view::recap::recap;
 use crate::outcome::{Outcome, outcomes, shares};
 use crate::raft::{Family, ReplicaId};
 use crate::report::outcomes::next_leader::NextLeaderText;
-use crate::session::ChosenAnswer;
+use crate::scenario::{ChosenEnding, Run};
+use crate::sim::Command;
 
 impl Sandbox {
     /// Node 1 has replicated x = 1 only to node 2, and has crashed.
@@ -55,9 +56,9 @@ fn a_reader_gets_that_answer_on_request_and_can_watch_each_win() {
     let mut author = Sandbox::after_partial_write();
     assert_eq!(recap(author.session()).last().unwrap(), "Pending: x = 1 on nodes 1 and 2");
     author.type_note("Which servers can become leader?");
-    author.visit.send(Effect::ChooseAnswer(ChosenAnswer::NextLeader));
+    author.visit.send(Effect::EditNote(NoteEdit::Ending(ChosenEnding::NextLeader)));
     let sharing = author.sharing();
-    assert_eq!(sharing.answers.unwrap().preview.headline, "Nodes 2, 3, 4 and 5 can win, but node 1 cannot.");
+    assert_eq!(sharing.note.answers.unwrap().preview.headline, "Nodes 2, 3, 4 and 5 can win, but node 1 cannot.");
 
     let mut reader = BrowserTab::open(&sharing.route.to_url(""));
     for node in [3, 1].map(ReplicaId) {
@@ -93,6 +94,52 @@ fn the_summary_lists_a_pending_write_that_can_no_longer_commit() {
     author.click("Partition, 1, 2, Split, Write, Deliver all, Force timeout, 3, Deliver all, Write, 3, Deliver all");
     author.click("Heal");
     assert_eq!(author.session().sim().committed_log().last_epoch(), 2);
-    assert!(recap(author.session())[0].contains("cut off"), "{:?}", recap(author.session()));
+    assert!(recap(author.session())[1].contains("cut off"), "{:?}", recap(author.session()));
     assert_eq!(recap(author.session()).last().unwrap(), "Pending: x = 1 on nodes 1 and 2");
+}
+
+fn ask_who_can_lead(sandbox: &mut Sandbox) -> Option<NextLeaderText> {
+    sandbox.visit.send(PageMsg::Why(WhyMsg::Open));
+    sandbox.visit.send(PageMsg::Why(WhyMsg::AskNextLeader));
+    shown_text(&sandbox.visit.page)
+}
+
+#[test]
+fn the_question_is_offered_while_the_leader_is_cut_off_or_paused() {
+    for family in Family::ALL {
+        let mut sandbox = Sandbox::elected(family);
+        sandbox.click("Partition, 4, 5, Split");
+        assert_eq!(ask_who_can_lead(&mut sandbox), None, "the leader still has a majority");
+
+        sandbox.click("Heal, Partition, 1, 2, Split");
+        let text = ask_who_can_lead(&mut sandbox).unwrap();
+        assert_eq!(text.headline, "Nodes 3, 4 and 5 can win, but nodes 1 and 2 cannot.", "{family:?}");
+
+        sandbox.click("Heal");
+        sandbox.visit.send(Effect::perform([Command::Pause { replica: ReplicaId(0) }]));
+        assert_eq!(ask_who_can_lead(&mut sandbox).unwrap().headline, "Nodes 2, 3, 4 and 5 can win.", "{family:?}");
+    }
+}
+
+#[test]
+fn each_row_has_the_last_term_and_the_length_of_its_log() {
+    let rows = ask_who_can_lead(&mut Sandbox::after_partial_write()).unwrap().rows;
+    let logs: Vec<_> = rows.iter().map(|row| row.log.as_str()).collect();
+    assert_eq!(logs, ["last term 1, length 1", "last term 1, length 1", "empty log", "empty log", "empty log"]);
+}
+
+#[test]
+fn an_observer_and_a_node_that_is_shutting_down_cannot_win() {
+    let observers = "1.AZ1Ru0pDQRCdx-7da7QTBEEEwSqIFta5_2Cp2AiKWNhYiUFQsLLxB0KwVQQF0Uo0hZUKItiIYmknKZImgUDmzP2DbHF2ds5jXxxI6Wc8SYgVoZgkFsQjjeg4XdBoo_U-X84ntUKZiMUCSRTAYiCAAGB1ELAGtjMqNUlwHXqKJbziEnFxAGEQEBA91L1laITObQ4BDuuph7oDUcHjBWLNUCE0Ih4So2FLCICXM1QZWHjLy8CmCXkKr-9mSw5-jxw6AevHzdEbowm2bzGJExEOJyoQq70Wnq5ofp2fLazuN-qTx99LD-275s7t1ulU7e1xcXYzHbRfV-rVl6v77b-LweHH5W5rb7lxffOUful_vTtTncvX6Ohzg_vPvU42BAzGPEkA";
+    let shutdown = "1.AZ1Rr0sEURCemTe7bx8aFMWmIBwYzEZhg8kiGAyCQbNiEDRsOTgVQYuHyb_AJCLIxbPZ1CALiuFQhANBNNqcb_wP7oVvv5nvx1t2WYnpdYg0SlYSD3oUMF7SwOf2oeGP_fkyMBFLYCZhMTBqTA3U2f8oZHsDcV8wpmABieBmdkuAaqDqMYziMQGDgISij4NCUMQUBQGjQcCV4gWi8GWoApMMKvocGCNAOEeBVznLADneDxcpCiRHFUBzJCLMEb4IFRAAGqEWUAuoBQ2z_Smz-C5hl2BJlPhoxr5iWd299WfvW4f1eXP0rF1dTW51Jj4b7zfXc8vttS4fPC9tjhzvvZy2-tP1xvdHvX1x8vW487M6trgw1a12O8UKNZ_W-fK310t_0Fkdjg";
+    let rows_of = |link| {
+        let mut sandbox = Sandbox::linked(&Run::from_link(link).unwrap().unwrap());
+        ask_who_can_lead(&mut sandbox).unwrap().rows
+    };
+    for row in &rows_of(observers)[3..] {
+        assert_eq!(row.title, format!("Node {} cannot win", row.node));
+        assert_eq!(row.reason, "Only a voter can be a candidate.");
+    }
+    let row = &rows_of(shutdown)[0];
+    assert_eq!([&row.title, &row.reason], ["Node 1 cannot win", "A node that is shutting down starts no election."]);
 }

@@ -7,7 +7,7 @@ use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::model::slide::Slide;
 use crate::app::stage::run::model::branch_message::BranchMsg;
 use crate::app::stage::run::model::comparison::forking_command;
-use crate::app::stage::run::model::effect::Effect;
+use crate::app::stage::run::model::effect::{Effect, NoteEdit};
 use crate::app::stage::run::model::lesson_player::LessonMsg;
 use crate::app::stage::run::model::view_state::Overlay;
 use crate::raft::Family;
@@ -37,8 +37,8 @@ impl Sandbox {
 #[test]
 fn after_the_answer_share_offers_the_link_that_the_class_scanned() {
     let mut lecturer = Sandbox::with_question();
-    let answer = lecturer.sharing().answers.unwrap().options.last().unwrap().answer;
-    lecturer.visit.send(Effect::ChooseAnswer(answer));
+    let answer = lecturer.sharing().note.answers.unwrap().options.last().unwrap().ending;
+    lecturer.visit.send(Effect::EditNote(NoteEdit::Ending(answer)));
     lecturer.visit.send(Effect::AskLive);
     let scanned = lecturer.visit.page.context().live_route().unwrap().clone();
     let position = lecturer.session().position();
@@ -50,7 +50,7 @@ fn after_the_answer_share_offers_the_link_that_the_class_scanned() {
         assert_eq!(sharing.route, scanned);
         assert_eq!(sharing.target_label(sharing.target()), "the note");
         assert!(
-            sharing.distant_note.unwrap().text.ends_with(&format!("(event {position}), and the link opens there."))
+            sharing.note.distant.unwrap().text.ends_with(&format!("(event {position}), and the link opens there."))
         );
         assert!(lecturer.session().run_with_note().chapters.is_empty());
         assert_ne!(Slide::of(&lecturer.visit.page).unwrap().text.headline, QUESTION);
@@ -70,10 +70,10 @@ fn one_press_returns_to_the_note_and_another_moves_it() {
     assert_eq!(author.shared_run().position, position);
 
     author.visit.send(Effect::GoToNote);
-    assert_eq!((author.session().position(), author.sharing().distant_note), (position, None));
+    assert_eq!((author.session().position(), author.sharing().note.distant), (position, None));
     author.go_to(later_position);
     author.visit.send(Effect::MoveNote);
-    assert_eq!((author.shared_run().chapters[0].position, author.sharing().distant_note), (later_position, None));
+    assert_eq!((author.shared_run().chapters[0].position, author.sharing().note.distant), (later_position, None));
 }
 
 #[test]
@@ -83,7 +83,7 @@ fn a_note_stays_in_its_branch_and_out_of_a_link_to_the_start() {
     author.go_to(noted_run.position - 1);
     author.click("Crash, 2");
     assert_eq!(author.session().position(), noted_run.position);
-    assert!(author.sharing().distant_note.unwrap().text.contains("in the branch"));
+    assert!(author.sharing().note.distant.unwrap().text.contains("in the branch"));
     assert_eq!(author.shared_run(), noted_run);
 
     author.visit.send(PageMsg::SetField(TARGET_FIELD.into(), "1".into()));
@@ -98,7 +98,7 @@ fn a_note_whose_moment_was_undone_is_in_no_link_until_that_returns() {
     author.click("Undo, Crash, 2");
     assert_eq!(author.session().position(), noted_run.position);
     let sharing = author.sharing();
-    assert_eq!((sharing.note.text.as_str(), sharing.distant_note.unwrap().is_reachable), (QUESTION, false));
+    assert_eq!((sharing.note.fields.text.as_str(), sharing.note.distant.unwrap().is_reachable), (QUESTION, false));
     assert!(author.shared_run().chapters.is_empty());
 
     author.visit.send(Effect::Branches(BranchMsg::Undo));

@@ -3,11 +3,11 @@
 use super::*;
 use crate::app::panels::protocol_view::model::contents::Widths;
 use crate::app::shell::model::slide::Slide;
+use crate::app::stage::run::model::effect::NoteEdit;
 use crate::app::stage::run::model::lesson_player::LessonMsg;
 use crate::app::stage::run::model::protocol_view::Pane;
 use crate::app::stage::run::model::view_state::Overlay;
 use crate::scenario::Chapter;
-use crate::session::AuthorNote;
 use crate::session::NOTE_CHARS_MAX;
 
 const STALE_READ: &str =
@@ -17,7 +17,7 @@ const NOTE: &str = "A cut-off leader cannot know that it has been replaced.";
 impl Sandbox {
     pub(super) fn type_note(&mut self, text: &str) {
         self.visit.send(Effect::Show(Overlay::Share));
-        self.visit.send(Effect::SetNote(AuthorNote { text: text.to_owned(), hiding_choice: None }));
+        self.visit.send(Effect::EditNote(NoteEdit::Text(text.to_owned())));
     }
 
     fn recipient(&mut self, text: &str) -> Self {
@@ -102,14 +102,17 @@ fn the_sender_decides_whether_the_answer_is_hidden() {
         ("Who wins? Node 4 does.", Some(false), false),
     ] {
         let mut sender = Sandbox::elected(Family::Classic);
-        sender.visit.send(Effect::SetNote(AuthorNote { text: text.to_owned(), hiding_choice }));
+        sender.type_note(text);
+        if let Some(hides_answer) = hiding_choice {
+            sender.visit.send(Effect::EditNote(NoteEdit::HidesAnswer(hides_answer)));
+        }
         let sharing = sender.visit.page.sharing().unwrap();
-        assert_eq!(sharing.note.hides_answer(), is_hidden, "{text}");
+        assert_eq!(sharing.note.fields.hides_answer(), is_hidden, "{text}");
         let run = Run::from_link(&sharing.route.fragment).unwrap().unwrap();
         assert_eq!(Run::from_json(&run.to_json()).unwrap(), run);
         let recipient = Sandbox::linked(&run);
         assert_eq!(recipient.visit.page.context().has_open_question(), is_hidden, "{text}");
-        let received_note = recipient.visit.page.sharing().unwrap().note;
+        let received_note = recipient.visit.page.sharing().unwrap().note.fields;
         assert_eq!((received_note.text.as_str(), received_note.hides_answer()), (text, is_hidden));
         assert!(!sender.visit.page.context().has_open_question(), "the author is not quizzed");
     }
@@ -128,7 +131,7 @@ fn a_long_question_arrives_whole_or_is_refused() {
     let longest = format!("{}?", "字".repeat(NOTE_CHARS_MAX - 1));
     assert_eq!(sender.recipient(&longest).visit.page.context().question().unwrap().text, longest);
     sender.type_note(&format!("Is {longest}"));
-    assert!(sender.visit.page.sharing().unwrap().note.is_too_long());
+    assert!(sender.visit.page.sharing().unwrap().note.fields.is_too_long());
 }
 
 #[test]

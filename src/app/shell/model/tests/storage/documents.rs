@@ -12,8 +12,9 @@ use crate::app::stage::cluster::model::actions::ClusterAction;
 use crate::app::stage::playback::model::player::PlaybackMsg;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::view_state::Overlay;
-use crate::lesson::walkthrough::{NOTE_MAX, STEPS_MAX};
+use crate::lesson::walkthrough::STEPS_MAX;
 use crate::raft::{ReplicaId, RoleKind};
+use crate::session::NOTE_CHARS_MAX;
 use crate::text::Notice;
 
 fn page_down(tab: &mut Visit) {
@@ -61,9 +62,9 @@ fn a_reader_sees_the_exact_moments_of_all_branches() {
 #[test]
 fn exceeding_a_limit_keeps_the_draft() {
     let mut tab = Visit::with(&Origin::default());
-    (1..STEPS_MAX).for_each(|_| tab.add_step(&"字".repeat(NOTE_MAX)));
+    (1..STEPS_MAX).for_each(|_| tab.add_step(&"字".repeat(NOTE_CHARS_MAX)));
     assert!(tab.page.author.draft.link().is_ok());
-    tab.add_step(&"a".repeat(NOTE_MAX + 1));
+    tab.add_step(&"a".repeat(NOTE_CHARS_MAX + 1));
     let draft = tab.page.author.draft.clone();
     tab.send(PageMsg::Walkthrough(AuthorMsg::Add));
     assert!(matches!(tab.page.notice, Some(Notice::Failed(_))));

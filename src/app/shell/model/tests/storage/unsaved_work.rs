@@ -12,7 +12,7 @@ use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::model::places::Place;
 use crate::app::shell::model::tests::tab::BrowserTab;
 use crate::app::stage::playback::model::player::PlaybackMsg;
-use crate::app::stage::run::model::effect::Effect;
+use crate::app::stage::run::model::effect::{Effect, NoteEdit};
 use crate::app::stage::run::model::view_state::Overlay;
 use crate::raft::{Family, ReplicaId};
 use crate::session::{AuthorNote, Condition, Session};
@@ -76,10 +76,11 @@ fn leaving_asks_after_a_practice_answer_that_could_not_be_saved() {
 #[test]
 fn a_note_survives_a_reload_without_quizzing_its_author() {
     let mut tab = BrowserTab::sandbox();
-    let note = AuthorNote { text: "Who wins?".to_owned(), hiding_choice: None };
-    tab.send(Effect::SetNote(note.clone()));
+    let note = AuthorNote { text: "Who wins?".to_owned(), hiding_choice: None, answer: "Node 1.".to_owned() };
+    tab.send(Effect::EditNote(NoteEdit::Text(note.text.clone())));
+    tab.send(Effect::EditNote(NoteEdit::Answer(note.answer.clone())));
     tab.reload();
-    assert_eq!(tab.page().sharing().unwrap().note, note);
+    assert_eq!(tab.page().sharing().unwrap().note.fields, note);
     assert!(!tab.page().context().has_open_question());
     assert!(BrowserTab::open(tab.address()).page().context().has_open_question());
 }

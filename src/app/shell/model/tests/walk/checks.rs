@@ -2,7 +2,6 @@
 //! makes them on a copy of the page.
 
 use super::super::Visit;
-use super::super::questions::SEE_WHAT_HAPPENS;
 use super::super::tab::BrowserTab;
 use super::observation::{Comparison, Observation, Picture, Shown, Work};
 use super::offers::{Group, PRIVATE_WORD, is_on_stage, note_of};
@@ -14,17 +13,13 @@ use crate::app::shell::model::app::AppMsg;
 use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::model::shortcuts::Key;
 use crate::app::shell::model::slide::Slide;
-use crate::app::stage::narration::model::{answered_results, narrate};
-use crate::app::stage::playback::model::player::{Pace, PlaybackMsg};
 use crate::app::stage::run::model::branch_message::BranchMsg;
 use crate::app::stage::run::model::comparison::{ComparedRun, ComparisonTarget, branch_name};
 use crate::app::stage::run::model::effect::Effect;
-use crate::app::stage::run::model::view_state::Overlay;
 use crate::app::stage::saved_runs::model::current::RunsMsg;
 use crate::document::input;
-use crate::report::outcomes::next_leader::NextLeaderText;
 use crate::scenario::Run;
-use crate::session::{ChosenAnswer, NoteAnchor, Session};
+use crate::session::{NoteAnchor, Session};
 use std::fmt::Debug;
 
 pub struct Step<'a> {
@@ -36,12 +31,14 @@ pub struct Step<'a> {
     pub visitor: &'a Visitor,
 }
 
-type Verdict = Result<(), String>;
-type Check = (&'static str, fn(&Step<'_>) -> Verdict);
+pub type Verdict = Result<(), String>;
+pub type Check = (&'static str, fn(&Step<'_>) -> Verdict);
 
 macro_rules! named {
     ($($check:ident),* $(,)?) => { &[$((stringify!($check), $check)),*] };
 }
+
+pub(super) use named;
 
 pub const CHECKS: &[Check] = named![
     only_the_run_on_screen_changes,
@@ -61,19 +58,19 @@ pub const CHECKS: &[Check] = named![
     a_button_has_an_effect_or_gives_a_reason,
     a_run_shares_only_its_own_note,
     a_note_appears_only_at_its_moment,
-    a_reader_gets_the_answer_that_share_showed,
     a_comparison_survives_why_undo_and_a_reload,
     a_comparison_is_in_its_link,
     a_comparison_has_the_moves_on_screen,
     the_original_run_can_be_opened,
+    no_run_reaches_the_host,
     nothing_of_a_log_leaves_the_tab,
 ];
 
-fn require(holds: bool, detail: impl FnOnce() -> String) -> Verdict {
+pub fn require(holds: bool, detail: impl FnOnce() -> String) -> Verdict {
     holds.ok_or_else(detail)
 }
 
-fn require_equal<T: PartialEq + Debug>(expected: &T, actual: &T) -> Verdict {
+pub fn require_equal<T: PartialEq + Debug>(expected: &T, actual: &T) -> Verdict {
     require(expected == actual, || format!("expected {expected:?}\n  but got {actual:?}"))
 }
 
@@ -181,9 +178,9 @@ fn redo_reverses_undo(step: &Step<'_>) -> Verdict {
     require_equal(&session.save_branches(), &copy.session().save_branches())
 }
 
-/// Whether the note is still at the moment of `earlier`, with the same answer. *Add node* changes the hash of every state.
+/// Whether the note is still at the moment of `earlier`, with the same ending. *Add node* changes the hash of every state.
 fn keeps_note_moment(session: &Session, earlier: NoteAnchor) -> bool {
-    let place = |anchor: NoteAnchor| (anchor.branch, anchor.position, anchor.tasks, anchor.playhead_us, anchor.answer);
+    let place = |anchor: NoteAnchor| (anchor.branch, anchor.position, anchor.tasks, anchor.playhead_us, anchor.ending);
     session.note_anchor().map(place) == Some(place(earlier)) && session.at_note().is_some()
 }
 
@@ -325,7 +322,7 @@ fn a_run_shares_only_its_own_note(step: &Step<'_>) -> Verdict {
 fn a_note_appears_only_at_its_moment(step: &Step<'_>) -> Verdict {
     let Some(session) = step.session().filter(|_| step.after.shown.is_some()) else { return Ok(()) };
     let Some(anchor) = session.note_anchor() else { return Ok(()) };
-    let without_answer = |anchor: NoteAnchor| anchor.with_answer(ChosenAnswer::NextLeader);
+    let without_ending = |anchor: NoteAnchor| anchor.with_ending(None);
     let earlier_anchor = step.before.work.as_ref().and_then(|work| work.note_anchor).filter(|_| step.keeps_run());
     if matches!(step.effect(), Some(Effect::MoveNote)) || step.keeps_run() && earlier_anchor.is_none() {
         let page = step.visitor.page();
@@ -334,7 +331,7 @@ fn a_note_appears_only_at_its_moment(step: &Step<'_>) -> Verdict {
             format!("{anchor:?}")
         })?;
     } else if let Some(earlier_anchor) = earlier_anchor.filter(|&earlier| !keeps_note_moment(session, earlier)) {
-        require_equal(&without_answer(earlier_anchor), &without_answer(anchor))?;
+        require_equal(&without_ending(earlier_anchor), &without_ending(anchor))?;
     }
     // The address can lag behind, and is checked whenever it shows the present.
     let address =
@@ -355,26 +352,6 @@ fn a_note_appears_only_at_its_moment(step: &Step<'_>) -> Verdict {
     })
 }
 
-fn a_reader_gets_the_answer_that_share_showed(step: &Step<'_>) -> Verdict {
-    let page = step.visitor.page();
-    let is_sharing = page.view_state.overlay() == Overlay::Share && step.after.shown.is_some();
-    let Some(sharing) = is_sharing.then(|| page.sharing()).flatten() else { return Ok(()) };
-    let Some(answers) = sharing.answers else { return Ok(()) };
-    let mut reader = BrowserTab::open(&sharing.route.to_url(""));
-    reader.send(Effect::Playback(PlaybackMsg::Pace(Pace::Fast)));
-    reader.play(SEE_WHAT_HAPPENS);
-    let (page, session) = (reader.page(), reader.page().session().ok_or("the link does not open")?);
-    let shown = match page.panels.why.next_leaders() {
-        Some(leaders) => (NextLeaderText::of(session, leaders).headline, String::new()),
-        None => {
-            require_equal(&answers.preview.results, &answered_results(page.context()))?;
-            let narration = narrate(page.context()).ok_or("there is no narration")?;
-            (narration.headline.plain(session.names()), narration.brief.plain(session.names()))
-        }
-    };
-    require_equal(&(answers.preview.headline, answers.preview.explanation), &shown)
-}
-
 fn a_comparison_survives_why_undo_and_a_reload(step: &Step<'_>) -> Verdict {
     let Step { before, after, .. } = step;
     let is_reload =
@@ -392,7 +369,7 @@ fn a_comparison_is_in_its_link(step: &Step<'_>) -> Verdict {
     let page = step.visitor.page();
     let Some(sharing) = step.after.comparison.as_ref().and_then(|_| page.sharing()) else { return Ok(()) };
     // A link that opens at a distant note shows that moment instead.
-    if sharing.distant_note.is_some() || !sharing.route.to_url("").contains("compare=") && sharing.omission.is_some() {
+    if sharing.note.distant.is_some() || !sharing.route.to_url("").contains("compare=") && sharing.omission.is_some() {
         return Ok(());
     }
     let reader = BrowserTab::open(&sharing.route.to_url(""));
@@ -416,6 +393,14 @@ fn the_original_run_can_be_opened(step: &Step<'_>) -> Verdict {
     copy.send(Effect::Runs(change.way_back()));
     let outline = |session: &Session| (session.base().protocol.clone(), session.commands().to_vec());
     require_equal(&outline(change.rerun.original()), &outline(copy.session()))
+}
+
+fn no_run_reaches_the_host(step: &Step<'_>) -> Verdict {
+    for url in [step.tab().address(), &step.tab().shared()] {
+        let query = url.split('#').next().unwrap_or_default();
+        require(!query.split(['=', '&']).any(|value| matches!(Run::from_link(value), Ok(Some(_)))), || url.to_owned())?;
+    }
+    Ok(())
 }
 
 fn nothing_of_a_log_leaves_the_tab(step: &Step<'_>) -> Verdict {

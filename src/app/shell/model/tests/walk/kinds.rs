@@ -7,7 +7,7 @@ use crate::app::shell::model::app::AppMsg;
 use crate::app::shell::model::message::PageMsg;
 use crate::app::stage::playback::model::player::PlaybackMsg;
 use crate::app::stage::run::model::branch_message::BranchMsg;
-use crate::app::stage::run::model::effect::Effect;
+use crate::app::stage::run::model::effect::{Effect, NoteEdit};
 use crate::app::stage::run::model::toolbar::ToolbarMsg;
 use crate::app::stage::saved_runs::model::current::RunsMsg;
 
@@ -96,8 +96,10 @@ kinds! {
         effect!(Effect::Branches(BranchMsg::Remove(_))),
         effect!(Effect::Branches(BranchMsg::Compare(_))),
         effect!(Effect::Rename(_)),
-        effect!(Effect::SetNote(_)),
-        effect!(Effect::MoveNote | Effect::GoToNote | Effect::ChooseAnswer(_)),
+        effect!(Effect::EditNote(NoteEdit::Text(_) | NoteEdit::HidesAnswer(_))),
+        effect!(Effect::EditNote(NoteEdit::Answer(_))),
+        effect!(Effect::EditNote(NoteEdit::Ending(_))),
+        effect!(Effect::MoveNote | Effect::GoToNote),
         effect!(Effect::Lesson(_) | Effect::Challenge(_) | Effect::EndWalkthrough),
         effect!(Effect::View(_)),
         effect!(Effect::Show(_) | Effect::Toggle(_) | Effect::ShowDisk(_)),

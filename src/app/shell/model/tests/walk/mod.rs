@@ -8,6 +8,7 @@
 //! | `kinds` | Every kind of message, and whether the walk sends it |
 //! | `observation` | What the checks can see before and after a press |
 //! | `checks` | The promises |
+//! | `questions` | The promises about a shared question |
 //!
 //! A failure prints its seed and a shortened list of presses. To keep it as a test, pass that list to [`assert_holds`].
 
@@ -15,6 +16,7 @@ mod checks;
 mod kinds;
 mod observation;
 mod offers;
+mod questions;
 mod visitor;
 
 use super::tab::Random;
@@ -22,6 +24,7 @@ use crate::seeds::{is_quick, seeds};
 use checks::{CHECKS, Step};
 use observation::Observation;
 use offers::{GROUPS, Group};
+use questions::QUESTION_CHECKS;
 use std::collections::{BTreeMap, BTreeSet};
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use visitor::{Press, Visitor};
@@ -55,7 +58,7 @@ impl Walk {
             self.visitor.perform(press);
             let after = self.visitor.observe();
             let step = Step { press, group, before: &self.observation, after: &after, visitor: &self.visitor };
-            for (check, holds) in CHECKS {
+            for (check, holds) in CHECKS.iter().chain(QUESTION_CHECKS) {
                 holds(&step).map_err(|detail| Failure { check, detail })?;
             }
             self.visitor.remember(&after);
@@ -149,7 +152,8 @@ fn no_sequence_of_presses_breaks_a_promise() {
 fn a_note_keeps_its_moment_when_adding_a_node_is_undone() {
     assert_holds(&[
         ("note", "Show(Share)"),
-        ("share", r#"SetNote(AuthorNote { text: "Note for Classic 7?", hiding_choice: Some(false) })"#),
+        ("share", r#"EditNote(Text("Note for Classic 7?"))"#),
+        ("share", "EditNote(HidesAnswer(false))"),
         ("elect", "Playback(Until(Next(Election)))"),
         ("watch", "Watch(2)"),
         ("add node", "Toolbar(AddNode)"),
@@ -163,5 +167,15 @@ fn a_late_reload_recognises_an_address_with_several_parameters() {
         ("other run", "ToggleOption(CheckQuorum)"),
         ("select", "View(Select(Some(Node(ReplicaId(0)))))"),
         ("browser", "LateReload(Page(Effect(Playback(Step { is_event: true }))))"),
+    ]);
+}
+
+#[test]
+fn a_reader_who_sees_the_run_as_one_node_gets_the_written_answer() {
+    assert_holds(&[
+        ("view", "SetViewpoint(Some(Viewpoint { node: ReplicaId(0), is_revealed: false }))"),
+        ("open panel", "Toggle(Share)"),
+        ("share", r#"EditNote(Text("Note for Classic 7?"))"#),
+        ("share", r#"EditNote(Answer("The author knows.\nSo does <b>Raft</b>."))"#),
     ]);
 }

@@ -13,6 +13,7 @@ use crate::app::panels::documents::model::state::DocumentMsg;
 use crate::app::panels::new_cluster::model::form::NewClusterMsg;
 use crate::app::panels::outcomes::model::ShowMe;
 use crate::app::panels::protocol_view::model::contents::Widths;
+use crate::app::panels::share::model::note::SHOWS_ANSWER_FIELD;
 use crate::app::panels::share::model::targets::TARGET_FIELD;
 use crate::app::panels::state_editor::model::form::EditorMsg;
 use crate::app::panels::state_editor::model::update::StateEditorMsg;
@@ -42,7 +43,7 @@ use crate::app::stage::playback::model::bulk::{Bulk, Scope};
 use crate::app::stage::playback::model::player::{Pace, PlaybackMsg};
 use crate::app::stage::run::model::branch_message::BranchMsg;
 use crate::app::stage::run::model::comparison::ComparisonTarget;
-use crate::app::stage::run::model::effect::Effect;
+use crate::app::stage::run::model::effect::{Effect, NoteEdit};
 use crate::app::stage::run::model::lesson_player::LessonMsg;
 use crate::app::stage::run::model::protocol_view::{Pane, ProtocolMsg};
 use crate::app::stage::run::model::toolbar::{NodeTool, ToolbarMsg};
@@ -52,7 +53,7 @@ use crate::app::stage::toolbar::model::election_presets;
 use crate::outcome::Outcome;
 use crate::raft::ReplicaId;
 use crate::scenario::{Chapter, Run};
-use crate::session::{AuthorNote, Condition, Jump, Session};
+use crate::session::{Condition, Jump, Session};
 use crate::text::Notice;
 
 pub struct Group {
@@ -362,19 +363,31 @@ fn share(visitor: &Visitor) -> Vec<Press> {
     let Some(sharing) = page.sharing() else { return Vec::new() };
     let mut effects = vec![Effect::Show(Overlay::None), Effect::Rename("A title".into())];
     if sharing.target().is_run() {
-        let note = |hiding_choice| Effect::SetNote(AuthorNote { text: note_of(session.base()), hiding_choice });
-        effects.extend([note(None), note(Some(false))]);
+        let mut edits = vec![NoteEdit::Text(note_of(session.base())); 3];
+        if !sharing.note.fields.is_empty() {
+            edits.push(NoteEdit::HidesAnswer(!sharing.note.is_question()));
+        }
+        if sharing.note.is_question() && !sharing.note.is_answer_folded {
+            edits.extend(vec![NoteEdit::Answer("The author knows.\nSo does <b>Raft</b>.".into()); 2]);
+        }
+        edits.extend(sharing.note.distant.iter().filter_map(|note| note.offered_ending).map(NoteEdit::Ending));
+        effects.extend(edits.into_iter().map(Effect::EditNote));
     }
-    if let Some(note) = &sharing.distant_note {
+    if let Some(note) = &sharing.note.distant {
         effects.extend([Effect::MoveNote].into_iter().chain(note.is_reachable.then_some(Effect::GoToNote)));
     }
-    let other_answers = sharing.answers.iter().flat_map(|answers| [answers.options.first(), answers.options.last()]);
-    effects.extend(other_answers.flatten().map(|option| Effect::ChooseAnswer(option.answer)));
+    let other_answers = sharing
+        .note
+        .answers
+        .iter()
+        .flat_map(|answers| [answers.options.first(), answers.options.get(1), answers.options.last()]);
+    effects.extend(other_answers.flatten().map(|option| Effect::EditNote(NoteEdit::Ending(option.ending))));
     effects.extend(sharing.can_ask_live.then_some(Effect::AskLive));
     let other_target = (sharing.target_index + 1) % sharing.targets.len();
     let others =
         [PageMsg::SetField(TARGET_FIELD.into(), other_target.to_string()), PageMsg::Walkthrough(AuthorMsg::Open)];
-    send_all(effects.into_iter().map(PageMsg::Effect).chain(others))
+    let unfold = sharing.note.is_answer_folded.then(|| PageMsg::SetField(SHOWS_ANSWER_FIELD.into(), "true".into()));
+    send_all(effects.into_iter().map(PageMsg::Effect).chain(others).chain(unfold))
 }
 
 fn live_code(visitor: &Visitor) -> Vec<Press> {

@@ -12,7 +12,6 @@ use crate::app::stage::playback::model::player::PlaybackMsg;
 use crate::app::stage::run::model::comparison::ComparedRun;
 use crate::app::stage::run::model::lesson_player::{LessonMsg, LessonPlayer};
 use crate::app::stage::run::model::rhythm::Pacing;
-use crate::app::stage::run::model::view_state::Overlay;
 use crate::explain::entry_on;
 use crate::lesson::{Course, Lesson, LessonStart, Stage, StudentResponse};
 use crate::report::rpc::carried_entries;
@@ -87,13 +86,7 @@ impl RunControl<'_> {
                 }
             }
             LessonMsg::Back => self.go_back(),
-            LessonMsg::Answer(_) if self.context().answers_with_next_leader() => {
-                self.view_state.show(Overlay::NextLeader);
-            }
-            LessonMsg::Answer(answer) => {
-                self.lesson_player.answer = answer;
-                self.play_to_ending();
-            }
+            LessonMsg::Answer(choice) => self.answer_question(choice),
             LessonMsg::Leave => self.leave_for_sandbox(),
             LessonMsg::Resume => {
                 self.lesson_player.course = self.lesson_player.paused_course.take();

@@ -8,6 +8,8 @@ use crate::app::stage::run::model::comparison::{ComparedRun, ComparisonTarget, b
 use crate::app::stage::run::model::context::RunContext;
 use crate::app::stage::run::model::option_change::open_original;
 use crate::app::stage::run::model::view_state::Overlay;
+use crate::document::input::decode_fragment;
+use crate::scenario::link::LinkError;
 use crate::text::{Failure, Notice};
 use std::rc::Rc;
 
@@ -67,6 +69,9 @@ impl RunControl<'_> {
     /// Opens the comparison that a value of the URL parameter `compare` names.
     fn open_linked_comparison(&mut self, value: &str) {
         let Some(session) = self.runs.session_mut() else { return };
+        if value != COMPARED_PROTOCOL && decode_fragment(value) == Err(LinkError::Damaged) {
+            return *self.notice = Some(Notice::Failed(Failure::ComparisonDamaged));
+        }
         if let Some(change) = open_original(session, value) {
             self.toolbar.option_change.get_or_insert_with(|| Rc::new(change));
             return;

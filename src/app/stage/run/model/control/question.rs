@@ -4,13 +4,15 @@
 
 use super::RunControl;
 use crate::app::common::model::environment::PageEnvironment;
-use crate::app::common::model::route::{Route, UNTIL};
+use crate::app::common::model::route::Route;
 use crate::app::stage::playback::model::moment::ExactMoment;
 use crate::app::stage::playback::model::player::PlaybackMsg;
 use crate::app::stage::run::model::ending::{Ending, RunIdentity, default_ending};
 use crate::app::stage::run::model::live_question::LiveQuestion;
-use crate::scenario::Run;
-use crate::session::{AuthorNote, ChosenAnswer, NoteAnchor};
+use crate::app::stage::run::model::protocol_view::Pane;
+use crate::app::stage::run::model::view_state::Overlay;
+use crate::scenario::{ChosenEnding, Run};
+use crate::session::{AuthorNote, NoteAnchor};
 
 impl RunControl<'_> {
     fn run_identity(&self) -> Option<RunIdentity> {
@@ -19,19 +21,9 @@ impl RunControl<'_> {
         Some(RunIdentity { generation, branch: session.branch(), action_count: session.commands().len() })
     }
 
-    /// Sets the text of the note. A new note belongs to `moment`, and an existing one stays where it is.
-    pub(crate) fn set_note(&mut self, note: AuthorNote, moment: ExactMoment, environment: &mut dyn PageEnvironment) {
-        if let Some(session) = self.runs.session_mut() {
-            let anchor = session.note_anchor().unwrap_or_else(|| moment.anchor(session));
-            session.set_author_note(note, anchor);
-        }
-        self.save_edit(environment);
-    }
-
-    /// Moves the note, or changes its answer.
-    pub(crate) fn set_note_anchor(&mut self, anchor: NoteAnchor, environment: &mut dyn PageEnvironment) {
+    /// Changes the author's note, its moment or its ending.
+    pub(crate) fn set_note(&mut self, note: AuthorNote, anchor: NoteAnchor, environment: &mut dyn PageEnvironment) {
         let Some(session) = self.runs.session_mut() else { return };
-        let Some(note) = session.author_note().cloned() else { return };
         session.set_author_note(note, anchor);
         (self.view_state.live_question, self.view_state.question_ending) = (None, None);
         self.save_edit(environment);
@@ -60,7 +52,9 @@ impl RunControl<'_> {
         }
         let Some((session, run)) = self.runs.session().zip(self.run_identity()) else { return };
         self.view_state.question_ending = None;
-        self.view_state.requested_ending = route.view.get(UNTIL);
+        self.view_state.has_shown_code = true;
+        // The class does not get a view that has opened by itself.
+        self.view_state.is_protocol_view &= !self.protocol_view.has_opened_by_itself;
         self.view_state.live_question = Some(LiveQuestion {
             chapter: chapter.clone(),
             moment: ExactMoment::linked(&linked_run),
@@ -82,27 +76,22 @@ impl RunControl<'_> {
         }
     }
 
-    /// Keeps the stored ending up to date. It comes from the link's `until` parameter, or else from simulating ahead,
-    /// and is discarded when the run changes.
+    /// Keeps the stored ending up to date. It is the one that the author has chosen, or else comes from simulating
+    /// ahead, and is discarded when the run changes.
     pub(crate) fn update_question_ending(&mut self) {
         // Wait until the run has been opened.
         if self.runs.is_replaying() || self.runs.progress().is_some() {
             return;
         }
-        let requested_answer = self.view_state.requested_ending.take().and_then(|text| ChosenAnswer::parse(&text));
         let run_identity = self.run_identity().unwrap_or_default();
         // A live question about the next leader stays while *Show me* plays in other branches.
         let is_next_leader = self.context().answers_with_next_leader();
         self.view_state.live_question.take_if(|live| {
             if is_next_leader { live.run.generation != run_identity.generation } else { live.run != run_identity }
         });
-        let is_question_open = self.context().question().is_some();
-        let question = self.context().asked_question().cloned();
-        let session = self.runs.session().filter(|_| self.lesson_player.course().is_none());
-        let Some((session, question)) = session.zip(question) else {
+        if self.lesson_player.course().is_some() || self.context().asked_question().is_none() {
             return self.view_state.question_ending = None;
-        };
-        let question_position = question.position;
+        }
         // Who can become leader does not depend on what follows the question, such as the branch of a *Show me*.
         self.view_state.question_ending.take_if(|ending| {
             if ending.is_next_leader {
@@ -111,33 +100,33 @@ impl RunControl<'_> {
                 ending.run != run_identity
             }
         });
-        let new_ending = |position| Ending {
-            position,
-            is_next_leader: false,
-            is_from_link: false,
-            run: run_identity,
-            is_exploring: false,
-        };
-        let linked_ending = match requested_answer {
-            Some(ChosenAnswer::Until(position)) if position > question_position => Some(new_ending(position)),
-            Some(ChosenAnswer::NextLeader) if question.is_question() => {
-                Some(Ending { is_next_leader: true, ..new_ending(question_position) })
-            }
-            _ => None,
-        };
-        if let Some(ending) = linked_ending {
-            let is_from_link = self.view_state.live_question.is_none();
-            self.view_state.question_ending = Some(Ending { is_from_link, ..ending });
-        } else if self.view_state.question_ending.is_none()
-            && (is_question_open || self.runs.is_guest())
-            && question_position <= session.length()
-        {
-            // The link names no ending. One is needed while the question is open, or the run is still as it came from
-            // the link (a guest).
-            let position = default_ending(session, &question).unwrap_or(question_position);
-            self.view_state.question_ending =
-                (position > question_position || !question.is_question()).then(|| new_ending(position));
+        if self.view_state.question_ending.is_some() {
+            return;
         }
+        self.view_state.question_ending = self.find_ending(run_identity);
+        // The question has just opened. A tab that it hides would be empty, so the logs take its place.
+        if self.view_state.question_ending.is_some()
+            && self.context().hides_predictions()
+            && self.protocol_view.pane.is_prediction()
+        {
+            self.protocol_view.pane = Pane::State;
+        }
+    }
+
+    fn find_ending(&self, run: RunIdentity) -> Option<Ending> {
+        let (session, question) = self.runs.session().zip(self.context().whole_question())?;
+        if question.position > session.length() {
+            return None;
+        }
+        let is_next_leader = question.ending == Some(ChosenEnding::NextLeader) && question.is_question();
+        let position = match question.ending {
+            Some(ChosenEnding::Until(position)) => position,
+            _ if is_next_leader => question.position,
+            // The default is needed while the question is open, or the run is still as it came from the link (a guest).
+            _ if self.context().question().is_none() && !self.runs.is_guest() => return None,
+            _ => default_ending(session, &question).unwrap_or(question.position),
+        };
+        Some(Ending { position, is_next_leader, is_revealed: false, run, is_exploring: false })
     }
 
     /// Once the controls have appeared, stepping back to the answer or the question does not hide them again.
@@ -145,6 +134,7 @@ impl RunControl<'_> {
         let is_exploring = !self.context().withholds_controls();
         if let Some(ending) = &mut self.view_state.question_ending {
             ending.is_exploring = is_exploring;
+            ending.is_revealed &= self.runs.session().is_some_and(|session| session.position() == ending.position);
         }
     }
 
@@ -162,6 +152,19 @@ impl RunControl<'_> {
             && !(session.position() + 1..=session.length()).contains(&moment.position)
         {
             self.playback.end_watching();
+        }
+    }
+
+    /// Gives the reader the answer. `choice` is the one that they have selected, if the question has choices.
+    pub(super) fn answer_question(&mut self, choice: Option<usize>) {
+        if self.context().answers_with_next_leader() {
+            return self.view_state.show(Overlay::NextLeader);
+        }
+        let is_immediate = self.context().answers_without_playback() && self.context().question().is_some();
+        self.lesson_player.answer = choice;
+        match &mut self.view_state.question_ending {
+            Some(ending) if is_immediate => ending.is_revealed = true,
+            _ => self.play_to_ending(),
         }
     }
 
@@ -188,7 +191,7 @@ impl RunControl<'_> {
         moment.visit(session);
         (self.lesson_player.answer, *self.notice) = (None, None);
         if let Some(ending) = &mut self.view_state.question_ending {
-            ending.is_exploring = false;
+            (ending.is_exploring, ending.is_revealed) = (false, false);
         }
         self.view_state.close();
     }

@@ -56,8 +56,30 @@ fn listed_name(session: &Session, write: &LogEntry) -> Option<String> {
     Some(if write.is_retry { label!("rpc-retry", request = text) } else { text })
 }
 
+/// Names several adjacent entries of the initial logs by their indexes and terms. `None` for any other entries.
+fn initial_range_name(session: &Session, entries: &[LogEntry]) -> Option<String> {
+    let [first, .., last] = entries else { return None };
+    let are_adjacent = entries.array_windows().all(|[entry, next]| next.offset == entry.offset + 1);
+    if !are_adjacent || !entries.iter().all(|entry| is_initial(session, entry)) {
+        return None;
+    }
+    let (phrases, terminology) = (wording::phrases(session), wording::words(session));
+    let [first_number, last_number] = [first, last].map(|entry| terminology.number(entry.offset));
+    let range_id = if entries.len() == 2 { "entries-two" } else { "entries-range" };
+    let range = label!(range_id, entries_word = terminology.entries, first = first_number, last = last_number);
+    let term = phrases.term(last.entry.epoch);
+    Some(if first.entry.epoch == last.entry.epoch {
+        label!("cause-entry-of", entry = range, term = term)
+    } else {
+        label!("entries-up-to-term", entries = range, term = term)
+    })
+}
+
 /// [Lists](list) the writes among some entries. `None` if there are none.
 pub fn list_writes(session: &Session, entries: &[LogEntry]) -> Option<String> {
+    if let Some(name) = initial_range_name(session, entries) {
+        return Some(name);
+    }
     let mut writes = entries.iter().filter(|entry| entry.is_write());
     let count = writes.clone().count();
     if count <= 2 {

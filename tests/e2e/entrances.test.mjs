@@ -88,7 +88,7 @@ test("an election goes from the sandbox, through a question, to its answer in an
   assert.equal(sender.page.url(), `${server.address}#${asked}`);
   await button(sender.page, "Share").click();
   await sender.page.getByLabel("Note or question").fill("Who wins?");
-  assert.match(await sender.page.getByLabel("The reader’s answer").locator("option:checked").textContent(), /Node 4 won term/);
+  assert.match(await sender.page.getByLabel("Where the answer ends").locator("option:checked").textContent(), /Node 4 won term/);
   await button(sender.page, "Copy link").click();
   const link = await sender.page.evaluate(() => navigator.clipboard.readText());
 

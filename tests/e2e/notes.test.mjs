@@ -3,9 +3,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { WITH_DRAWING, axeViolations } from "./axe.mjs";
-import { button, headline, menu, pass, position } from "./browser.mjs";
+import { button, deliverAll, headline, menu, pass, position, until } from "./browser.mjs";
 import { DEVICES, centreOf, clickerOf } from "./pointer.mjs";
-import { FIGURE_8_NOTE, SPLIT_VOTE_NOTE, setUp } from "./visitor.mjs";
+import { FIGURE_8_NOTE, SPLIT_VOTE_NOTE, setUp, showShare } from "./visitor.mjs";
 
 const visit = setUp();
 const NOTE = "A majority is enough to replace a leader.";
@@ -62,8 +62,29 @@ test("before a class, the answer of a question is folded, and a screen reader is
   const page = await visit(t, "?projector", DEVICES.laptop);
   await (await clickerOf(page))("Force timeout", 3);
   await share(page, "Who wins?");
+  assert.doesNotMatch(await page.locator(".share-panel").textContent() + await page.locator("#announcer").textContent(), /won/);
+  await page.locator(".ending > summary").press("Enter");
   assert.match(await page.locator(".answer-preview").textContent(), /Node 3 won/);
-  assert.doesNotMatch(await page.locator("#announcer").textContent(), /won/);
+});
+
+test("an author writes the answer and shows its ending, and a phone gets both as text", async (t) => {
+  const answer = "Node 3, with <b>three</b> votes.\nIt timed out first.";
+  const page = await visit(t, "", DEVICES.laptop);
+  await (await clickerOf(page))("Force timeout", 3);
+  await share(page, "Who wins?");
+  await page.getByLabel("Answer", { exact: true }).fill(answer);
+  await page.locator(".drawer .close").click();
+  await deliverAll(page);
+  await showShare(page);
+  await button(page, "End the answer here").click();
+  assert.equal(await page.locator(":focus").getAttribute("aria-pressed"), "true");
+
+  const reader = await visit(t, await page.locator("#link").inputValue(), DEVICES.phone);
+  assert.doesNotMatch(await reader.locator("body").textContent(), /timed out first/);
+  await button(reader, "See what happens").click();
+  await until(reader, "the answer", () => reader.getByText("The author’s answer").first().isVisible());
+  assert.equal(await reader.locator(".sender-note").innerText(), answer);
+  assert.equal(await position(reader), await position(page));
 });
 
 test("a reader has few controls and a large ring, and Open in sandbox brings the tools at the same moment", async (t) => {

@@ -115,8 +115,4 @@ impl Answers {
         let selected_index = options.iter().position(|option| option.ending == selected)?;
         Some(Self { options, selected_index, preview: AnswerPreview::of(session, question, selected) })
     }
-
-    pub fn selected(&self) -> ChosenEnding {
-        self.options[self.selected_index].ending
-    }
 }

@@ -21,8 +21,10 @@ pub struct DistantNote {
     pub text: String,
     /// Whether its moment is still part of the run.
     pub is_reachable: bool,
-    /// The moment on screen, if it can become the ending of the question and is not that already.
+    /// The moment on screen, if it can be the ending of the question.
     pub offered_ending: Option<ChosenEnding>,
+    /// Whether the author has chosen it.
+    pub ends_here: bool,
 }
 
 /// What the panel shows of the note.
@@ -108,7 +110,12 @@ impl<'a> NoteForm<'a> {
     /// Says where the note is. `at_note` is the run at that moment.
     pub(super) fn distant_note(&self, at_note: Option<&Session>, is_linked: bool) -> DistantNote {
         let Some(at_note) = at_note else {
-            return DistantNote { text: label!("share-note-is-gone"), is_reachable: false, offered_ending: None };
+            return DistantNote {
+                text: label!("share-note-is-gone"),
+                is_reachable: false,
+                offered_ending: None,
+                ends_here: false,
+            };
         };
         let mut place = match at_note.begun() {
             0 => label!("share-note-at-start"),
@@ -118,7 +125,7 @@ impl<'a> NoteForm<'a> {
             place = label!("share-note-branch", place = place, branch = branch_name(at_note, at_note.branch()));
         }
         let text = label!(if is_linked { "share-note-is-linked" } else { "share-note-is-omitted" }, place = place);
-        DistantNote { text, is_reachable: true, offered_ending: None }
+        DistantNote { text, is_reachable: true, offered_ending: None, ends_here: false }
     }
 
     /// The part of the panel for the note in a link. `linked` is the run at the moment at which that link opens.
@@ -144,8 +151,8 @@ impl<'a> NoteForm<'a> {
             (find_answers(), false)
         };
         if let Some((distant, question)) = distant.as_mut().zip(chapter) {
-            let ending = answers.as_ref().map(Answers::selected).or(question.ending);
-            distant.offered_ending = shown_position.map(ChosenEnding::Until).filter(|&shown| Some(shown) != ending);
+            distant.offered_ending = shown_position.map(ChosenEnding::Until);
+            distant.ends_here = question.ending.is_some() && question.ending == distant.offered_ending;
         }
         SharedNote { fields: note, length_error, distant, is_answer_folded, answers }
     }

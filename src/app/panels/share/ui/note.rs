@@ -47,7 +47,7 @@ pub fn note_fields(note: &AuthorNote, on_edit: &Callback<NoteEdit>) -> Html {
 
 /// Says where the note is, with buttons that end its answer at the selected moment, go to it, or bring it here.
 pub fn distant_note(
-    DistantNote { text, is_reachable, offered_ending }: &DistantNote,
+    DistantNote { text, is_reachable, offered_ending, ends_here }: &DistantNote,
     target: Target,
     on_effect: &Callback<Effect>,
 ) -> Html {
@@ -60,7 +60,13 @@ pub fn distant_note(
             <p data-announce="true">{ text.clone() }</p>
             <p class="buttons">
                 if let Some(ending) = *offered_ending {
-                    { button(label!("share-end-here"), Effect::EditNote(NoteEdit::Ending(ending))) }
+                    <Button
+                        size={ButtonSize::Small}
+                        pressed={*ends_here}
+                        onclick={click_handler(Effect::EditNote(NoteEdit::Ending(ending)), on_effect)}
+                    >
+                        { label!("share-end-here") }
+                    </Button>
                 }
                 if *is_reachable && !is_start {
                     { button(label!("share-go-to-note"), Effect::GoToNote) }

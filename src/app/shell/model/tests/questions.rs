@@ -69,6 +69,10 @@ pub(super) fn offered_answers(tab: &BrowserTab) -> Answers {
     page.sharing().unwrap().note.answers.unwrap()
 }
 
+fn selected_ending(answers: &Answers) -> ChosenEnding {
+    answers.options[answers.selected_index].ending
+}
+
 pub(super) fn ask(tab: &mut BrowserTab) {
     tab.send(Effect::Show(Overlay::Share));
     tab.send(Effect::EditNote(NoteEdit::Text("What happens?".into())));
@@ -143,7 +147,7 @@ fn the_answer_stops_at_the_win_or_where_the_sender_chose() {
     let answers: Vec<_> = offered.options.iter().map(|option| option.ending).collect();
     assert_eq!(
         answers,
-        [ChosenEnding::Until(2), ChosenEnding::NextLeader, offered.selected(), ChosenEnding::Until(30)]
+        [ChosenEnding::Until(2), ChosenEnding::NextLeader, selected_ending(&offered), ChosenEnding::Until(30)]
     );
     for &answer in &answers[2..] {
         sender.send(Effect::EditNote(NoteEdit::Ending(answer)));
@@ -249,7 +253,7 @@ fn a_question_about_a_lost_write_ends_when_its_last_copy_is_deleted() {
         assert!(explanation(&tab).starts_with("The cluster has committed"), "{}", explanation(&tab));
         let session = tab.page().session().unwrap();
         assert!(is_stored(session.before().unwrap(), 1) && !is_stored(session.sim(), 1));
-        assert_eq!(offered.selected(), ChosenEnding::Until(position(&tab)));
+        assert_eq!(selected_ending(&offered), ChosenEnding::Until(position(&tab)));
     }
 }
 

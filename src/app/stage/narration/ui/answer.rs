@@ -19,7 +19,13 @@ pub fn caption_heading(text: &str, kind: CaptionKind) -> Html {
             if kind == CaptionKind::Answer {
                 <p class="by-author" data-announce="true">{ label!("answer-by-author") }</p>
             }
-            <h1 class={classes!("headline", style, size)} tabindex="-1" data-announce="true">{ text.to_owned() }</h1>
+            <h1
+                class={classes!("headline", style, size)}
+                tabindex="-1"
+                data-announce="true"
+            >
+                { text.to_owned() }
+            </h1>
         </>
     }
 }

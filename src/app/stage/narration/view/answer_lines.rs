@@ -68,20 +68,20 @@ fn result_lines(session: &Session, positions: RangeInclusive<u64>) -> Vec<String
     lines
 }
 
-/// The name of the step that the run has just taken: its last result, or else the move or the event itself.
+/// The name of the step that the run has just taken: its main result, or else the author's move, a lesser result or the
+/// event itself.
 pub fn step_name(session: &Session) -> String {
     let results = session.milestones_at(session.begun());
-    let last_name = |results: &[Milestone]| result_names(session, results, Span::Round).pop();
+    let last_name =
+        |results: &[Milestone]| Some(wording::plain(session, &result_names(session, results, Span::Round).pop()?));
     let main_results = summarise(results.iter().filter(|result| is_listed(result)).cloned().collect());
-    if let Some(name) = last_name(&main_results).or_else(|| last_name(&results)) {
-        return wording::plain(session, &name);
-    }
-    match series_at(session.commands(), session.begun()) {
-        Some(series) if series.end() == session.begun() && is_listed_move(session, series) => {
-            series_name(session, series)
-        }
-        _ => last_event(session).map(|(_, name)| name).unwrap_or_default(),
-    }
+    let author_move = series_at(session.commands(), session.begun())
+        .filter(|&series| series.end() == session.begun() && is_listed_move(session, series));
+    last_name(&main_results)
+        .or_else(|| Some(series_name(session, author_move?)))
+        .or_else(|| last_name(&results))
+        .or_else(|| last_event(session).map(|(_, name)| name))
+        .unwrap_or_default()
 }
 
 /// What the run shows in support of an answer.

@@ -84,7 +84,7 @@ fn a_question_lists_only_the_settings_that_differ_from_those_of_the_sandbox() {
     assert_eq!(
         recap(author.session()),
         [
-            "Raft with PreVote",
+            "Raft with PreVote, pipelining",
             "Settings: election timeout 150–300 ms, 12.5% of messages lost",
             "From node 2 to node 1: latency 400 ms"
         ]
@@ -112,6 +112,7 @@ fn an_entry_of_the_initial_logs_is_named_by_its_index_and_term() {
     reader.play(SEE_WHAT_HAPPENS);
     let answer = shown_answer(&reader).unwrap();
     assert_eq!(answer.headline, "Entry 8 of term 3 was lost.");
+    assert!(answer.evidence.steps.iter().any(|step| step.contains("entries 8 and 9 (up to term 4)")), "{answer:?}");
     assert!(!format!("{answer:?}").contains("x = "), "{answer:?}");
 
     reader.send(Effect::View(ViewMsg::OpenTools));

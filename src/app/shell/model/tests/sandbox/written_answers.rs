@@ -64,7 +64,7 @@ fn the_reader_gets_the_written_answer_and_a_list_that_ends_with_the_chosen_step(
     let author = Sandbox::with_ending();
     let answers = author.shared_note().answers.unwrap();
     assert_eq!(answers.options[answers.selected_index].text, format!("Play until: {LAST_STEP}"));
-    assert_eq!(author.shared_note().distant.unwrap().offered_ending, None);
+    assert!(author.shared_note().distant.unwrap().ends_here);
 
     let reader = answered(&author.link());
     let answer = shown_answer(&reader).unwrap();

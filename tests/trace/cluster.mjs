@@ -1,4 +1,4 @@
-// Runs the servers of a real cluster on loopback, and records what is done to them.
+// Runs the servers of a real cluster, and records what is done to them. They use loopback unless `network.mjs` moves them.
 
 import assert from "node:assert/strict";
 import { spawn, spawnSync } from "node:child_process";
@@ -9,7 +9,19 @@ import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 
-/** @typedef {{ name: string, log: string, ports: number[], isFrozen?: boolean, process?: import("node:child_process").ChildProcess, exited?: Promise<unknown> }} Server */
+/**
+ * @typedef {object} Server
+ * @property {string} name
+ * @property {string} log
+ * @property {string} host
+ * @property {number[]} ports The first is for clients, and the second for Raft.
+ * @property {string} [namespace] Its network namespace.
+ * @property {boolean} [isFrozen]
+ * @property {import("node:child_process").ChildProcess} [process]
+ * @property {Promise<unknown>} [exited]
+ */
+
+export const timeOfDay = () => new Date().toISOString().slice(11, 23);
 
 /**
  * Servers run in another folder, so a relative path must be resolved.
@@ -27,15 +39,15 @@ async function freePorts(count) {
 }
 
 /**
- * @param {number} port
+ * @param {Server} server
  * @param {string} method
  * @param {string} path
  * @param {{ body?: object, headers?: Record<string, string>, timeout?: number }} [options]
  * @returns {Promise<any>}
  */
-export async function call(port, method, path, { body, headers, timeout = 5000 } = {}) {
+export async function call({ host, ports }, method, path, { body, headers, timeout = 5000 } = {}) {
   const request = { method, headers, body: JSON.stringify(body), signal: AbortSignal.timeout(timeout) };
-  const response = await fetch(`http://127.0.0.1:${port}/${path}`, request);
+  const response = await fetch(`http://${host}:${ports[0]}/${path}`, request);
   const text = await response.text();
   assert.ok(response.ok, text);
   return text && JSON.parse(text);
@@ -73,7 +85,7 @@ export class Cluster {
     for (let number = 1; number <= count; number++) {
       const log = join(out, `n${number}.log`);
       writeFileSync(log, "");
-      cluster.servers.push({ name: `n${number}`, log, ports: ports.splice(0, portsPerServer) });
+      cluster.servers.push({ name: `n${number}`, log, host: "127.0.0.1", ports: ports.splice(0, portsPerServer) });
     }
     return cluster;
   }
@@ -93,9 +105,14 @@ export class Cluster {
     return this.servers.filter((server) => !server.process);
   }
 
+  /** @param {string} address */
+  withPeerAddress(address) {
+    return this.servers.find(({ host, ports }) => address === `${host}:${ports[1]}`);
+  }
+
   /** @param {string} text */
   record(text) {
-    this.#truth.push(`${new Date().toISOString().slice(11, 23)} ${text}\n`);
+    this.#truth.push(`${timeOfDay()} ${text}\n`);
   }
 
   /**
@@ -107,7 +124,8 @@ export class Cluster {
     this.record(`start ${server.name}`);
     const log = openSync(server.log, "a");
     const env = { PATH: process.env.PATH, HOME: this.data, TZ: "UTC", CHECKPOINT_DISABLE: "1" };
-    server.process = spawn(program, flags, { cwd: this.data, env, stdio: ["ignore", log, log] });
+    const [command, ...commandFlags] = [...server.namespace ? ["ip", "netns", "exec", server.namespace] : [], program, ...flags];
+    server.process = spawn(command, commandFlags, { cwd: this.data, env, stdio: ["ignore", log, log] });
     server.exited = once(server.process, "exit");
     closeSync(log);
   }
@@ -118,9 +136,13 @@ export class Cluster {
    */
   async stop(server, signal) {
     this.record(`${signal} ${server.name}`);
-    server.process?.kill(signal);
+    const { process: child } = server;
+    child?.kill(signal);
     server.process = undefined;
+    // An etcd member that has not rejoined its cluster yet ignores SIGTERM.
+    const timer = setTimeout(() => child?.kill("SIGKILL"), 30_000);
     await server.exited;
+    clearTimeout(timer);
   }
 
   /** @param {Server} server */

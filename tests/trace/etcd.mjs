@@ -7,13 +7,15 @@ import { call } from "./cluster.mjs";
 /** @typedef {import("./cluster.mjs").Server} Server */
 
 /** @param {Server} member */
-export const peerUrl = (member) => `http://127.0.0.1:${member.ports[1]}`;
+export const peerUrl = (member) => `http://${member.host}:${member.ports[1]}`;
 
 export class Etcd {
   #cluster;
   #program;
   #flags;
   #api;
+  /** @type {Map<string, Server>} */
+  #membersById = new Map();
 
   /**
    * @param {import("./cluster.mjs").Cluster} cluster
@@ -35,7 +37,7 @@ export class Etcd {
    * @param {object} body
    */
   post(member, path, body = {}) {
-    return call(member.ports[0], "POST", `${this.#api}/${path}`, { body });
+    return call(member, "POST", `${this.#api}/${path}`, { body });
   }
 
   /**
@@ -44,7 +46,7 @@ export class Etcd {
    * @param {"new" | "existing"} state
    */
   start(member, members, state) {
-    const clientUrl = `http://127.0.0.1:${member.ports[0]}`;
+    const clientUrl = `http://${member.host}:${member.ports[0]}`;
     this.#cluster.start(member, this.#program, [
       `--name=${member.name}`,
       `--data-dir=${member.name}`,
@@ -72,6 +74,16 @@ export class Etcd {
     const server = running[statuses.findIndex(({ header }) => header.member_id === id)];
     assert.ok(server && statuses.every((status) => status.leader === id && status.raftTerm === raftTerm), "no leader");
     return { server, id, term: Number(raftTerm) };
+  }
+
+  /**
+   * @param {Server} member
+   * @returns {Promise<import("./status.mjs").View>}
+   */
+  async view(member) {
+    const { header, leader } = await this.post(member, "maintenance/status");
+    this.#membersById.set(header.member_id, member);
+    return { leader: this.#membersById.get(leader), voterCount: this.#cluster.servers.length };
   }
 
   /** Fails unless all members take part in the cluster. */

@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { consul } from "./consul.mjs";
 import { nomad } from "./nomad.mjs";
 import { vault } from "./vault.mjs";
 
@@ -12,10 +13,12 @@ import { vault } from "./vault.mjs";
 /**
  * @typedef {object} Product
  * @property {string} command The subcommand that runs a server.
+ * @property {string} configurationFlag
  * @property {(server: Server, isJson: boolean) => object} configuration
  * @property {(server: Server) => Promise<void>} open Lets a started server take part in the cluster.
  * @property {(server: Server) => Promise<boolean>} isLeader
  * @property {(leader: Server) => Promise<number>} term
+ * @property {(server: Server) => Promise<import("./status.mjs").View>} [view]
  * @property {(leader: Server) => Promise<void>} assertHealthy All servers must be healthy voters.
  * @property {(leader: Server) => Promise<void>} transfer
  */
@@ -27,14 +30,15 @@ export class Hashicorp {
 
   /**
    * @param {import("./cluster.mjs").Cluster} cluster
-   * @param {"nomad" | "vault"} name
+   * @param {"consul" | "nomad" | "vault"} name
    * @param {string} program
    * @param {boolean} isJson Whether the servers log in JSON.
    */
   constructor(cluster, name, program, isJson) {
     const env = { PATH: process.env.PATH, CHECKPOINT_DISABLE: "1" };
     [this.version] = execFileSync(program, ["version"], { encoding: "utf8", env }).match(/\d+\.\d+\.\d+/) ?? [];
-    this.product = { nomad, vault }[name](cluster);
+    this.product = { consul, nomad, vault }[name](cluster);
+    this.view = this.product.view;
     this.#cluster = cluster;
     this.#program = program;
     this.#isJson = isJson;
@@ -46,7 +50,7 @@ export class Hashicorp {
     for (const server of stopped) {
       const file = `${server.name}.json`;
       writeFileSync(join(data, file), JSON.stringify(this.product.configuration(server, this.#isJson)));
-      this.#cluster.start(server, this.#program, [this.product.command, `-config=${file}`]);
+      this.#cluster.start(server, this.#program, [this.product.command, `${this.product.configurationFlag}=${file}`]);
     }
     for (const server of stopped) await this.product.open(server);
   }

@@ -7,7 +7,7 @@ import { call } from "./cluster.mjs";
 /** @typedef {import("./cluster.mjs").Server} Server */
 
 /** @param {Server} server */
-const status = async (server) => (await call(server.ports[0], "GET", "v1/agent/self")).stats.raft;
+const stats = async (server) => (await call(server, "GET", "v1/agent/self")).stats;
 
 /**
  * @param {import("./cluster.mjs").Cluster} cluster
@@ -15,14 +15,15 @@ const status = async (server) => (await call(server.ports[0], "GET", "v1/agent/s
  */
 export const nomad = (cluster) => ({
   command: "agent",
-  configuration({ name, ports: [http, rpc, serf] }, isJson) {
+  configurationFlag: "-config",
+  configuration({ name, host, ports: [http, rpc, serf] }, isJson) {
     return {
       name,
       data_dir: join(cluster.data, name),
       log_json: isJson,
       disable_update_check: true,
-      bind_addr: "127.0.0.1",
-      advertise: { http: "127.0.0.1", rpc: "127.0.0.1", serf: "127.0.0.1" },
+      bind_addr: host,
+      advertise: { http: host, rpc: host, serf: host },
       ports: { http, rpc, serf },
       // Nomad always looks for a Consul agent, by default on port 8500.
       consul: {
@@ -35,20 +36,24 @@ export const nomad = (cluster) => ({
         enabled: true,
         bootstrap_expect: cluster.servers.length,
         num_schedulers: 1,
-        server_join: { retry_join: cluster.servers.map(({ ports }) => `127.0.0.1:${ports[2]}`), retry_interval: "1s" },
+        server_join: { retry_join: cluster.servers.map((peer) => `${peer.host}:${peer.ports[2]}`), retry_interval: "1s" },
       },
       autopilot: { cleanup_dead_servers: false },
     };
   },
   async open() {},
-  isLeader: async (server) => (await status(server)).state === "Leader",
-  term: async (leader) => Number((await status(leader)).term),
+  isLeader: async (server) => (await stats(server)).raft.state === "Leader",
+  term: async (leader) => Number((await stats(leader)).raft.term),
+  async view(server) {
+    const { nomad: { leader_addr }, raft: { num_peers } } = await stats(server);
+    return { leader: cluster.withPeerAddress(leader_addr), voterCount: Number(num_peers) + 1 };
+  },
   async assertHealthy(leader) {
-    const { Servers } = await call(leader.ports[0], "GET", "v1/operator/autopilot/health");
+    const { Servers } = await call(leader, "GET", "v1/operator/autopilot/health");
     assert.equal(Servers.filter((/** @type {any} */ it) => it.Voter && it.Healthy).length, cluster.servers.length);
   },
   async transfer(leader) {
     const successor = cluster.running.find((server) => server !== leader);
-    await call(leader.ports[0], "PUT", `v1/operator/raft/transfer-leadership?address=127.0.0.1:${successor?.ports[1]}`);
+    await call(leader, "PUT", `v1/operator/raft/transfer-leadership?address=${successor?.host}:${successor?.ports[1]}`);
   },
 });

@@ -16,22 +16,23 @@ export function vault(cluster) {
   let token = "";
   /** @type {(server: Server, method: string, path: string, body?: object) => Promise<any>} */
   const request = (server, method, path, body) =>
-    call(server.ports[0], method, `v1/sys/${path}`, { body, headers: { "X-Vault-Token": token }, timeout: 60_000 });
+    call(server, method, `v1/sys/${path}`, { body, headers: { "X-Vault-Token": token }, timeout: 60_000 });
   /** @param {Server} leader */
   const members = async (leader) => (await request(leader, "GET", "storage/raft/autopilot/state")).data.servers;
 
   return {
     command: "server",
-    configuration({ name, ports: [api, peer] }, isJson) {
+    configurationFlag: "-config",
+    configuration({ name, host, ports: [api, peer] }, isJson) {
       mkdirSync(join(cluster.data, name), { recursive: true });
       const [founder] = cluster.servers;
-      const retry_join = name === founder.name ? undefined : [{ leader_api_addr: `http://127.0.0.1:${founder.ports[0]}` }];
+      const retry_join = name === founder.name ? undefined : [{ leader_api_addr: `http://${founder.host}:${founder.ports[0]}` }];
       return {
         log_format: isJson ? "json" : "standard",
         disable_mlock: true,
-        api_addr: `http://127.0.0.1:${api}`,
-        cluster_addr: `https://127.0.0.1:${peer}`,
-        listener: { tcp: { address: `127.0.0.1:${api}`, cluster_address: `127.0.0.1:${peer}`, tls_disable: true } },
+        api_addr: `http://${host}:${api}`,
+        cluster_addr: `https://${host}:${peer}`,
+        listener: { tcp: { address: `${host}:${api}`, cluster_address: `${host}:${peer}`, tls_disable: true } },
         storage: { raft: { path: name, node_id: name, retry_join } },
       };
     },

@@ -35,6 +35,7 @@ trace-event-transferred = { $node } has transferred leadership.
 trace-event-transfer-failed = { $node } fails to transfer leadership.
 trace-event-forced = { $node } starts with a configuration that an operator has forced.
 trace-event-no-leader = { $node } has no leader.
+trace-event-returns = { $node } gives up its pre-vote, and tries its last leader again.
 trace-event-aborts = { $node } times out, but cannot start an election.
 trace-event-pause = { $node } logs nothing more until it restarts.
 trace-event-own-vote = { $node } counts its own vote.
@@ -52,6 +53,8 @@ trace-event-configuration = { $node } has a configuration with { $count ->
 ## Cluster view
 
 trace-no-leader = There is no leader.
+trace-assumed-no-leader = The replay shows no leader, but the cluster may have one.
+trace-assumed-not-cut-off = The replay shows no leader, but { $nodes } may only be cut off from one.
 trace-leader-unknown = The log files show no leader yet.
 trace-outage = No leader for { $duration }
 trace-silent = silent
@@ -98,7 +101,16 @@ trace-this-server = this server
 trace-other-node = another node
 trace-after-unlisted = { $cause }; earlier elections may be missing
 trace-cause-no-quorum = { $cause }; no quorum without { $nodes }
-trace-cause-unheard = { $cause }; { $leader } was not heard from again
+trace-cause-no-contact = { $cause }; no contact with { $nodes }
+trace-cause-open = { $cause }; open: { $readings }
+trace-two-readings = The logs leave two readings open: { $readings }.
+trace-open-cut-off = { $nodes } may have been cut off, or { $others } may have been down
+trace-open-successor = another node may have been the leader, or the cluster may have had none
+trace-names-and = { $list } and { $last }
+trace-own-view = { $node } had no leader for { $duration }.
+trace-own-view-untimed = { $node } had no leader.
+trace-established = The cluster had no leader for at least { $duration }.
+trace-established-untimed = The cluster had no leader.
 
 ## Report
 
@@ -126,6 +138,7 @@ trace-unattributed = { $count ->
         [one] One Raft line was
        *[other] { $count } Raft lines were
     } left out because the node is unknown (first: { $place }), so causes may be missing. Import one file per server.
+trace-copy = { $copy } was left out as a copy, because { $original } has all of its lines.
 trace-undecodable = { $count ->
         [one] One line has
        *[other] { $count } lines have
@@ -170,7 +183,7 @@ trace-last-unreachable = It could not reach { $nodes }.
 trace-last-undelivered = No reply arrived from { $nodes }.
 trace-last-unanswered = The log shows no answer from { $nodes }.
 trace-last-no-replies = The log shows no answers.
-trace-last-no-lines = Its own log output is missing.
+trace-last-no-lines = No line is known to be its own.
 trace-last-no-leader = No line shows it with a current leader.
 trace-last-no-campaign = No line shows it starting an election.
 trace-unchecked = Not checked
@@ -192,7 +205,7 @@ trace-unchecked-kafka-majority = Cannot check the winner’s majority in { $coun
        *[other] { $total } elections
     }: Raftwerk does not count the votes in Kafka’s logs.
 trace-unchecked-elections = Elections may be missing from the table, because the log files do not cover all nodes at all times.
-trace-unchecked-nodes = Cannot check nodes whose log output is missing: { $nodes }.
+trace-unchecked-nodes = Cannot check nodes that are not known to have written any of the lines: { $nodes }.
 trace-evidence = Evidence
 trace-line = Line { $number }
 
@@ -227,6 +240,7 @@ trace-fault-no-majority = { $node } becomes leader of term { $term } with only {
         [one] vote
        *[other] votes
     }; { $need } are needed.
+trace-fault-assumed-voters = The logs list no voters, so this assumes that every node so far is one.
 trace-fault-second-leader = { $node } becomes leader of term { $term }, but { $peer } was already elected in that term.
 trace-fault-term-fell = { $node }’s term decreases from { $from } to { $to }.
 trace-fault-ignored-term = { $node } received a message with term { $told } but remains in term { $term }.
@@ -384,6 +398,7 @@ trace-hint-rejected-pre-votes = { $node } has no leader and rejects { $count } p
 trace-hint-rejected-candidate-advice = The candidate’s log may be less up-to-date, or this voter may have already voted. Check why no voter with an up-to-date log wins an election.
 trace-hint-unheard-leader = { $node }, the leader, logs nothing while { $peer } keeps starting elections for { $seconds } s.
 trace-hint-unheard-leader-advice = If the leader was frozen, the cluster could not commit anything during that time. If it was only idle, the other node was cut off from it.
+trace-hint-leaderless-advice = This is the view of one node, and the others may have had a leader. Check whether it was cut off, frozen or removed from the cluster.
 trace-hint-blocked-handler = { $node } starts to handle { $rpc } and has not replied when the run ends { $seconds } seconds later.
 trace-hint-blocked-handler-advice = Look for a deadlock: a missing Unlock, or a lock that is held during an RPC or a send on applyCh.
 trace-hint-rejected-heartbeats = { $node } rejects a heartbeat although its log matches, and no heartbeat in this run is accepted.
@@ -440,6 +455,8 @@ trace-simulated = Differences from the logs
 trace-simulated-names = The nodes are numbered, so that links and pictures contain no real names: { $names }.
 trace-simulated-omitted = Only the voters are simulated. Left out: { $nodes }.
 trace-simulated-no-leader = The simulation could not start with { $node } as the leader.
+trace-simulated-assumed-outage = The logs leave open whether the cluster had a leader. This run assumes that it had none.
+trace-simulated-assumed-down = Nodes that were silent start as crashed, although they may only have been cut off: { $nodes }.
 trace-simulated-term = The leader starts in { $word } { $term }.
 trace-simulated-no-commit = The commit indexes start at 0, because the known entries do not support the logged ones.
 trace-simulated-renumbered = Earlier entries are left out: the first entry here is entry { $index } of the real cluster.

@@ -66,7 +66,7 @@ pub struct LoggedElection {
     pub section: u32,
     pub term: Option<u32>,
     /// The node that was elected. If the log ends without a leader, the last item describes that outage, and its
-    /// `leader` is `null`.
+    /// `leader` is `null`. Its `standing` says whether that is proven for the cluster.
     pub leader: Option<String>,
     /// The date and the time as text, such as `2025-03-04` and `23:01:02.095`.
     pub date: Option<String>,
@@ -84,6 +84,11 @@ pub struct LoggedElection {
     pub leaderless_max_ms: Option<f64>,
     pub min_between: Option<LogInterval>,
     pub max_between: Option<LogInterval>,
+    /// How much the logs prove about the time without a leader. `established` holds for the cluster, and `own_view` for
+    /// one node. With `open`, the cluster may have had a leader after all. It is `null` if the logs show no such time.
+    #[tsify(type = r#""established" | "own_view" | "open" | null"#)]
+    pub standing: Option<String>,
+    pub standing_text: Option<String>,
     /// Whether elections may be missing between the previous item and this one.
     pub may_follow_unlisted: bool,
     /// The line that shows the new leader.
@@ -139,6 +144,9 @@ pub struct LogHint {
     pub node: String,
     pub text: String,
     pub advice: String,
+    /// For `leaderless_node` and `unheard_leader`, how much the logs prove, as in an election's `standing`.
+    #[tsify(type = r#""own_view" | "open" | null"#)]
+    pub standing: Option<String>,
     /// The term, if the hint concerns only one.
     pub term: Option<u32>,
     /// How often the problem occurred, if the hint counts repetitions.
@@ -154,9 +162,8 @@ pub struct LogHint {
 }
 
 impl From<HintRow> for LogHint {
-    fn from(
-        HintRow { at, code, node, text, advice, term, count, prev_index, terms, evidence, evidence_text, .. }: HintRow,
-    ) -> Self {
+    fn from(row: HintRow) -> Self {
+        let HintRow { at, code, node, text, advice, term, count, prev_index, terms, evidence, evidence_text, .. } = row;
         let (code, evidence) = (code.into(), evidence.into_iter().map(LogLine::from).collect());
         Self {
             code,
@@ -165,6 +172,7 @@ impl From<HintRow> for LogHint {
             node,
             text,
             advice,
+            standing: row.standing.map(str::to_owned),
             term,
             count,
             prev_index,
@@ -292,6 +300,8 @@ impl Judgement {
                 leaderless_max_ms: row.leaderless_max_ms,
                 min_between: row.min_between.map(LogInterval::from),
                 max_between: row.max_between.map(LogInterval::from),
+                standing: row.standing.map(str::to_owned),
+                standing_text: row.standing_text,
                 may_follow_unlisted: row.may_follow_unlisted,
                 at,
                 cause_at,

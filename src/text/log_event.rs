@@ -34,7 +34,7 @@ pub(crate) fn describe(phrases: Phrases, term_word: &str, event: &Event) -> Sent
             Note::QuorumLost => event!("trace-event-quorum-lost"),
             Note::Transfer => event!("trace-event-transfer"),
             Note::TimeoutNow(peer) => event!("trace-event-timeout-now", peer = node(peer)),
-            Note::Unreachable(peer) | Note::RequestFailed(peer) | Note::ProbeFailed(peer) => {
+            Note::Unreachable(peer) | Note::RequestFailed(peer, _) | Note::ProbeFailed(peer) => {
                 event!("trace-event-unreachable", peer = node(peer))
             }
             Note::Reachable(peer) => event!("trace-event-reachable", peer = node(peer)),
@@ -42,6 +42,7 @@ pub(crate) fn describe(phrases: Phrases, term_word: &str, event: &Event) -> Sent
             Note::Initializing => event!("trace-event-initializing"),
             Note::NewServer => event!("trace-event-new-server"),
             Note::LogLost { commit, last } => event!("trace-event-log-lost", commit = commit, last = last),
+            Note::Returns { .. } => event!("trace-event-returns"),
             Note::NoLeader => event!("trace-event-no-leader"),
             Note::ElectionAborted { .. } => event!("trace-event-aborts"),
             // The log may be missing lines here.

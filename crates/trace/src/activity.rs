@@ -246,8 +246,9 @@ impl Activity {
                 self.disconnected.insert(peer);
                 self.record_unreachable(peer, event_index);
             }
-            // One failed request says nothing about later campaigns.
-            Note::RequestFailed(peer) => {
+            // A failed request says nothing about later campaigns, even if it is logged during one.
+            Note::RequestFailed(_, Some(request_term)) if Some(request_term) < self.term => {}
+            Note::RequestFailed(peer, _) => {
                 self.failed_requests_us.insert(peer, at_us);
                 self.record_unreachable(peer, event_index);
             }

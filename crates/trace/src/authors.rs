@@ -27,10 +27,8 @@ struct Stream {
     line_spans: BTreeMap<String, (u32, u32)>,
     /// Whether some line is certainly about Raft. A shutdown message, for example, could be from any program.
     is_raft: bool,
-    /// The role in the last line that has one. A start counts as unattached, and a timeout as prospective.
-    last_role: Option<RoleKind>,
-    /// The first line that cannot be from the same hashicorp/raft server as the one before, read in either order.
-    impossible_transition: Option<u32>,
+    /// The lines that have a role. A start counts as unattached, and a timeout as prospective.
+    role_changes: Vec<RoleChange>,
     timeline: Timeline,
     /// The [jumps](Timeline::jumps) of `timeline`.
     jumps: Vec<RangeInclusive<u32>>,
@@ -38,25 +36,41 @@ struct Stream {
     start_lines: Vec<u32>,
 }
 
+#[derive(Clone, Copy)]
+struct RoleChange {
+    line_number: u32,
+    local_us: Option<i64>,
+    role: RoleKind,
+}
+
 impl Stream {
-    /// Records the line's role, and notes if one server cannot have made that transition.
     fn track_role(&mut self, line_number: u32, parsed_line: &ParsedLine) {
-        use RoleKind::{Leader, Prospective, Unattached};
-        let last_role = match (&parsed_line.event_kind, parsed_line.role) {
-            (EventKind::Start | EventKind::Note(Note::NewServer), _) => Unattached,
-            (EventKind::Note(Note::Timeout { .. }), _) => Prospective,
-            (_, Some(last_role)) => last_role,
+        let role = match (&parsed_line.event_kind, parsed_line.role) {
+            (EventKind::Start | EventKind::Note(Note::NewServer), _) => RoleKind::Unattached,
+            (EventKind::Note(Note::Timeout { .. }), _) => RoleKind::Prospective,
+            (_, Some(role)) => role,
             _ => return,
         };
+        self.role_changes.push(RoleChange { line_number, local_us: parsed_line.time.map(|time| time.local_us), role });
+    }
+
+    /// The first line that cannot be from the same hashicorp/raft server as the one before, read in either order.
+    fn impossible_transition(&self) -> Option<u32> {
+        use RoleKind::{Leader, Prospective};
         // A leader does not time out, and a timeout does not lead straight to leadership. Nor does a server enter the
         // same role twice in a row, although it may time out repeatedly.
-        let is_impossible = match (self.last_role.replace(last_role), last_role) {
-            (Some(Prospective), Leader) | (Some(Leader), Prospective) => true,
-            (previous_role, _) => previous_role == Some(last_role) && last_role != Prospective,
+        let first_in = |changes: &[RoleChange]| {
+            changes.array_windows().find_map(|[previous, next]| match (previous.role, next.role) {
+                (Prospective, Leader) | (Leader, Prospective) => Some(next.line_number),
+                (previous_role, role) => (previous_role == role && role != Prospective).then_some(next.line_number),
+            })
         };
-        if is_impossible {
-            self.impossible_transition.get_or_insert(line_number);
-        }
+        let line_number = first_in(&self.role_changes)?;
+        // An export that is sorted newest first may keep the order of the lines within each millisecond.
+        let mut changes = self.role_changes.clone();
+        let is_newest_first = changes.iter().rev().is_sorted_by_key(|change| change.local_us.map(|us| us / 1_000));
+        changes.sort_by_key(|change| change.local_us);
+        (!is_newest_first || first_in(&changes).is_some()).then_some(line_number)
     }
 
     /// Whether time jumps back between these two lines.
@@ -130,12 +144,13 @@ fn is_startup(parsed_line: &ParsedLine) -> bool {
     claim(parsed_line) == Claim::Starts || matches!(parsed_line.event_kind, EventKind::Note(Note::Timeout { .. }))
 }
 
-/// Whether the account loses something without this line. Any program may log that it shuts down, and periodic errors
-/// repeat what other lines say.
+/// Whether the account loses something without this line. Any program may log that it shuts down, periodic errors
+/// repeat what other lines say, and a new configuration explains no election.
 const fn is_about_raft(parsed_line: &ParsedLine) -> bool {
     match parsed_line.event_kind {
         EventKind::Stop | EventKind::Note(Note::ShuttingDown | Note::Pause { .. }) => false,
         EventKind::Note(Note::ProbeFailed(_) | Note::NoLeader) => false,
+        EventKind::State if parsed_line.voters.is_some() => false,
         _ => parsed_line.is_event(),
     }
 }
@@ -145,7 +160,7 @@ fn contacted_peer(parsed_line: &ParsedLine) -> Option<&String> {
     match &parsed_line.event_kind {
         EventKind::Send(message) => Some(&message.to),
         EventKind::Note(
-            Note::RequestFailed(peer) | Note::Unreachable(peer) | Note::Reachable(peer) | Note::ProbeFailed(peer),
+            Note::RequestFailed(peer, _) | Note::Unreachable(peer) | Note::Reachable(peer) | Note::ProbeFailed(peer),
         ) => Some(peer),
         _ => None,
     }
@@ -184,8 +199,11 @@ impl<'a> Authors<'a> {
                     let timeline = problem_timelines.and_then(|timelines| timelines.get(&key)).cloned();
                     Stream { timeline: timeline.unwrap_or_default(), ..Stream::default() }
                 });
-                stream.is_raft |= parsed_line.role.is_some();
-                stream.track_role(line_number, &parsed_line);
+                stream.is_raft |=
+                    parsed_line.role.is_some() || matches!(parsed_line.event_kind, EventKind::Note(Note::Tally(_)));
+                if part.format == Format::Hashicorp {
+                    stream.track_role(line_number, &parsed_line);
+                }
                 if claim(&parsed_line) == Claim::Starts {
                     stream.start_lines.push(line_number);
                 }
@@ -234,7 +252,7 @@ impl<'a> Authors<'a> {
         let in_stream = |stream: &Stream| {
             let is_anonymous = format == Format::Hashicorp && stream.line_spans.is_empty();
             let author_of = |line_number| stream.author(line_number, false);
-            (stream.impossible_transition.filter(|_| is_anonymous))
+            (is_anonymous.then(|| stream.impossible_transition()).flatten())
                 .or_else(|| stream.timeline.second_account())
                 .or_else(|| stream.timeline.stop_of_running_server(author_of))
                 .or_else(|| stream.timeline.replication_by_follower(author_of))

@@ -11,8 +11,6 @@ use std::borrow::Cow;
 use std::io::{Cursor, Read};
 
 const CHUNK_BYTES: u64 = 64 * 1024;
-/// Two files are the same log if their texts begin with this many equal bytes.
-const HEAD_BYTES: usize = 4_096;
 const GZIP_SIGNATURE: &[u8] = b"\x1f\x8b";
 
 /// The lines of one file. Memory use is bounded by the longest line.
@@ -61,12 +59,6 @@ impl<'a> Lines<'a> {
         let mut buffer = Vec::new();
         let bytes_read = read_chunk(&mut source, &mut buffer)?;
         Ok(Self { source, buffer, line_start: 0, after_carriage_return: false, bytes_read })
-    }
-
-    /// The start of the text without its line ends, which identifies a log however it was saved. Call this before
-    /// [`next`](Self::next).
-    pub(crate) fn head(&self) -> Vec<u8> {
-        self.buffer.iter().copied().filter(|byte| !matches!(byte, b'\r' | b'\n')).take(HEAD_BYTES).collect()
     }
 
     /// The next line, which may end with LF, CR or both. Returns `None` at the end of the file.

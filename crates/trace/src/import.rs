@@ -106,11 +106,19 @@ impl fmt::Display for Location<'_> {
     }
 }
 
+/// A file that was left out, because another begins with all of its lines.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub struct FileCopy {
+    pub copy: String,
+    pub original: String,
+}
+
 /// The result of reading a set of files.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 pub struct Import {
     /// Each file's name, and the number of lines before it.
     pub(crate) files: Vec<(String, u32)>,
+    pub copies: Vec<FileCopy>,
     pub sections: Vec<Section>,
     /// The number of lines that are not blank.
     pub lines: usize,

@@ -5,10 +5,13 @@
 
 use crate::format::Format;
 use crate::line::{Event, EventKind, Kind, Note, ReportedState};
+use crate::silence::Silences;
 use raftwerk_engine::raft::{ReplicaSet, RoleKind};
+use std::collections::BTreeMap;
 
 /// A node that obeys `TimeoutNow` campaigns in the same step. One that ignores it may time out much later.
 const REACTION_MAX_US: u64 = 100_000;
+const SECOND_MS: u64 = 1_000;
 
 /// Completes the events of one node. `sequence` has their indexes, in order.
 pub(crate) fn infer_missing_values(events: &mut [Event], sequence: &[usize], format: Format) {
@@ -44,6 +47,43 @@ pub(crate) fn drop_announcements(events: &[Event], file_sequences: &mut [Vec<usi
         // in its output, are dropped too.
         let is_redundant = |position: usize| is_announcement(position) || has_announcements && !has_raft_lines;
         sequence.retain(|&position| events[position].at_us < first_raft_line_us || !is_redundant(position));
+    }
+}
+
+/// Drops the connections that a server reports as lost while it shuts down. It is closing them itself.
+pub(crate) fn drop_closed_connections(events: &[Event], sequence: &mut Vec<usize>) {
+    let mut is_stopping = false;
+    sequence.retain(|&position| {
+        match events[position].what {
+            EventKind::Note(Note::ShuttingDown) => is_stopping = true,
+            EventKind::Start | EventKind::Note(Note::NewServer | Note::Gap | Note::Timeout { .. }) => {
+                is_stopping = false
+            }
+            EventKind::Note(Note::Unreachable(_) | Note::ProbeFailed(_) | Note::RequestFailed(..)) => {
+                return !is_stopping;
+            }
+            _ => {}
+        }
+        true
+    });
+}
+
+/// Decides for each [`Note::Returns`] whether the node reached its leader. It did if it then stayed a follower for longer
+/// than its fetch timeout, to the second. Otherwise the event names no leader, unless it is the first to name any.
+pub(crate) fn settle_returns(events: &mut [Event], silences: &Silences) {
+    let first_leader_at = events.iter().position(|event| event.now.leader.is_some());
+    let mut next_role_us = BTreeMap::new();
+    for (position, event) in events.iter_mut().enumerate().rev().filter(|(_, event)| event.now.role.is_some()) {
+        let follower_until_us =
+            next_role_us.insert(event.node, event.at_us).or_else(|| silences.log_end_us(event.node));
+        let EventKind::Note(Note::Returns { fetch_timeout_ms }) = event.what else { continue };
+        if follower_until_us > Some(event.at_us + (fetch_timeout_ms + SECOND_MS) * 1_000)
+            || Some(position) == first_leader_at
+        {
+            event.what = EventKind::State;
+        } else {
+            event.now.leader = None;
+        }
     }
 }
 
@@ -101,13 +141,18 @@ fn infer_requested_campaigns(events: &mut [Event], sequence: &[usize]) {
     }
 }
 
-/// Gives each victory the term of its campaign. hashicorp/raft logs no term when a node enters the leader state.
+/// Gives each victory the term of its campaign. hashicorp/raft logs no term when a node enters the leader state. If that
+/// line is missing, the tally before it is the victory, since it says "election won".
 fn infer_leader_terms(events: &mut [Event], sequence: &[usize]) {
     let mut campaign_term = None;
-    for &position in sequence {
+    for (index, &position) in sequence.iter().enumerate() {
+        let next_role = || sequence[index + 1..].iter().find_map(|&next| events[next].now.role);
+        if matches!(events[position].what, EventKind::Note(Note::Tally(_))) && next_role() != Some(RoleKind::Leader) {
+            events[position].now.role = Some(RoleKind::Leader);
+        }
         let Event { what: event_kind, now: state, .. } = &mut events[position];
         match (state.role, event_kind) {
-            (Some(RoleKind::Leader), _) => state.term = campaign_term.take(),
+            (Some(RoleKind::Leader), _) => state.term = state.term.or(campaign_term.take()),
             (Some(RoleKind::Follower), _)
             | (_, EventKind::Start | EventKind::Note(Note::Gap | Note::Timeout { .. })) => {
                 campaign_term = None;

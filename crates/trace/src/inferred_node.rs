@@ -96,8 +96,8 @@ pub struct InferredNode {
     pub(crate) is_initializing: bool,
     /// Whether it has reported a lost log. A crash loop repeats that report.
     pub(crate) has_lost_log: bool,
-    /// Whether a peer has failed to reach it since its last line.
-    pub(crate) is_unreachable: bool,
+    /// The peers that have failed to reach it since its last line.
+    pub(crate) unreached_by: ReplicaSet,
 }
 
 impl InferredNode {

@@ -34,6 +34,7 @@
 //! | explain | `activity` and `leaderless` for the end of the log; `elections`, `replay` |
 
 mod activity;
+mod assumed_voters;
 mod authors;
 mod calls;
 mod clock;
@@ -93,10 +94,10 @@ pub use calls::Calls;
 pub use clock::Clock;
 pub use coverage::{Check, Coverage};
 pub use detail::{ActualContent, Detail, Entry};
-pub use elections::{Cause, Election, Interval, listed_elections};
+pub use elections::{Cause, Election, Interval, Standing, listed_elections};
 pub use error::{FileProblem, Limit, ReadError};
 pub use format::Format;
-pub use import::{Excerpts, Import, Location, Restart, Section, Trace, UnreadLine};
+pub use import::{Excerpts, FileCopy, Import, Location, Restart, Section, Trace, UnreadLine};
 pub use inferred_node::InferredNode;
 pub use line::{Event, EventKind, Kind, Message, Note, ReportedState};
 pub use print_mistakes::PrintMistake;

@@ -117,8 +117,12 @@ pub enum Note<Node = ReplicaId> {
     TimeoutNow(Node),
     Unreachable(Node),
     Reachable(Node),
-    /// A vote request to this node failed.
-    RequestFailed(Node),
+    /// A vote request to this node failed. The request's term, if the line states it, may be an earlier one.
+    RequestFailed(Node, Option<u32>),
+    /// Its pre-vote has failed, so it tries its last leader again. Kafka logs this even if that leader is down.
+    Returns {
+        fetch_timeout_ms: u64,
+    },
     ShuttingDown,
     /// It is about to start, in a system that logs terms and votes before it persists them.
     Initializing,
@@ -193,7 +197,7 @@ impl<Node> EventKind<Node> {
                 | Note::Unreachable(peer)
                 | Note::Reachable(peer)
                 | Note::ProbeFailed(peer)
-                | Note::RequestFailed(peer),
+                | Note::RequestFailed(peer, _),
             ) => Some(peer),
             _ => None,
         }
@@ -223,7 +227,8 @@ impl EventKind<String> {
                 Note::TimeoutNow(peer) => Note::TimeoutNow(id_of(&peer)),
                 Note::Unreachable(peer) => Note::Unreachable(id_of(&peer)),
                 Note::Reachable(peer) => Note::Reachable(id_of(&peer)),
-                Note::RequestFailed(peer) => Note::RequestFailed(id_of(&peer)),
+                Note::RequestFailed(peer, term) => Note::RequestFailed(id_of(&peer), term),
+                Note::Returns { fetch_timeout_ms } => Note::Returns { fetch_timeout_ms },
                 Note::Tally(votes) => Note::Tally(votes),
                 Note::PreVoteTally(votes) => Note::PreVoteTally(votes),
                 Note::QuorumSize(votes) => Note::QuorumSize(votes),

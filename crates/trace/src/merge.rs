@@ -260,7 +260,8 @@ impl Cluster {
             if format == Format::Kafka {
                 infer::drop_announcements(events, &mut positions_by_file);
             }
-            let sequence = rotation::join_files(events, positions_by_file, clock, format);
+            let mut sequence = rotation::join_files(events, positions_by_file, clock, format);
+            infer::drop_closed_connections(events, &mut sequence);
             infer::infer_missing_values(events, &sequence, format);
             sequences.push(sequence);
         }
@@ -308,6 +309,9 @@ impl Cluster {
             let print_mistakes =
                 if format.is_known_system() { Vec::new() } else { print_mistakes::correct_mistakes(&mut events) };
             let silences = Silences::new(format, nodes.names.len(), &events, aftermaths);
+            if format == Format::Kafka {
+                infer::settle_returns(&mut events, &silences);
+            }
             let trace = Trace { format, names: nodes.names.clone(), events, moved: moved_count, silences };
             Section {
                 title: title.clone(),

@@ -137,8 +137,12 @@ pub(crate) fn interleave(
     let mut queues: Vec<&[usize]> = node_sequences.iter().map(Vec::as_slice).collect();
     // The new position of each event that has been placed.
     let mut new_positions: Vec<Option<usize>> = vec![None; events.len()];
-    let (mut placed_count, mut moved_count, mut now_us) = (0, 0, 0);
+    let (mut placed_count, mut now_us) = (0, 0);
     let tolerance_us = if is_coarse { 1_000_000 } else { 0 };
+    let precedes_cause = |(event, cause): &(&Event, &Option<usize>)| {
+        cause.is_some_and(|cause| event.at_us + tolerance_us < events[cause].at_us)
+    };
+    let moved_count = events.iter().zip(&causes).filter(precedes_cause).count();
     loop {
         // If every node waits for another, the lines contradict each other, and the earliest goes first.
         let awaits_cause = |position: usize| causes[position].is_some_and(|cause| new_positions[cause].is_none());
@@ -146,7 +150,6 @@ pub(crate) fn interleave(
         let next_queue = nonempty_queues.min_by_key(|queue| (awaits_cause(queue[0]), events[queue[0]].at_us, queue[0]));
         let Some(&position) = next_queue.and_then(|queue| queue.split_off_first()) else { break };
         let event = &mut events[position];
-        moved_count += usize::from(event.at_us + tolerance_us < now_us && causes[position].is_some());
         now_us = now_us.max(event.at_us);
         event.at_us = now_us;
         new_positions[position] = Some(placed_count);

@@ -34,10 +34,6 @@ pub(crate) struct ProblemReports {
     last_author: Option<String>,
     /// How often that server has changed in the current file.
     author_changes: usize,
-    /// How many lines precede the current file.
-    file_start: u32,
-    /// The last line of each file that has been counted. A copy of the file repeats the lines up to there.
-    counted_lines: BTreeMap<String, u32>,
 }
 
 /// A log format, and for hashicorp/raft the Raft group. Several products may share a host and its journal.
@@ -55,20 +51,25 @@ struct LineSource {
     origin: String,
     /// Keeps the problems of each server apart in a file that joins their logs.
     author_changes: usize,
+    /// Whether the line is about a non-voter, as which a new server joins.
+    names_nonvoter: bool,
 }
 
 impl LineSource {
-    fn source(&self) -> (&str, usize) {
-        (sources::source_key(&self.origin, &self.file), self.author_changes)
+    fn source(&self) -> (&str, &str, usize) {
+        (&self.file, &self.origin, self.author_changes)
     }
 }
 
-/// The maximum number of problems that are kept. Each may name another node.
+/// The maximum number of problems that are kept, of each file and in all. Each may name another node.
 const REPORTS_MAX: usize = REPLICAS_MAX as usize;
 /// In a log with several elections, a problem is reported only if it has this many lines.
 const PERSISTENT_LINES_MIN: u32 = 50;
 /// etcd warns of a write that takes this long. TiKV also warns if it spent the time on something other than the disk.
 const SLOW_WRITE_MIN_US: u64 = 1_000_000;
+
+/// hashicorp/raft logs this once a peer accepts its entries.
+const RECOVERY: &str = "pipelining replication";
 
 fn product_name(line: &str) -> Option<&'static str> {
     let markers =
@@ -86,8 +87,13 @@ fn source<'a>(file: &'a str, line: &'a str) -> &'a str {
 }
 
 impl ProblemReports {
-    pub(crate) fn start_file(&mut self, file_start: u32) {
-        (self.last_author, self.author_changes, self.file_start) = (None, 0, file_start);
+    pub(crate) fn start_file(&mut self) {
+        (self.last_author, self.author_changes) = (None, 0);
+    }
+
+    pub(crate) fn remove_file(&mut self, name: &str) {
+        self.reports.retain(|(_, line_source)| line_source.as_ref().is_none_or(|line_source| line_source.file != name));
+        self.timelines.values_mut().for_each(|timelines| timelines.retain(|(file, _), _| file != name));
     }
 
     /// Records that a hashicorp/raft server names itself in a line without a prefix.
@@ -101,7 +107,7 @@ impl ProblemReports {
         // The first letter of "failed" and "rejecting" is left out, since it may be a capital.
         static STATEMENT: LazyRegex = LazyRegex::new(concat!(
             "ailed to (?:contact|heartbeat to|[Aa]ppendEntries to|make [Rr]equestVote RPC)",
-            "|ejecting (?:pre-)?vote request|sent a voter key",
+            "|ejecting (?:pre-)?vote request|sent a voter key|pipelining replication",
             "|sync duration of|slow fdatasync|async write too slow|send out heartbeat on time",
         ));
         let Some(statement) = STATEMENT.find(line) else { return false };
@@ -109,7 +115,7 @@ impl ProblemReports {
         let time = timestamp::of_line(line, statement.start());
         let mut slowest_write = None;
         let parsed_problem = match statement.as_str() {
-            text if text.starts_with("ailed") => self.parse_unreachable_peer(after_statement),
+            text if text.starts_with("ailed") || text == RECOVERY => self.parse_unreachable_peer(after_statement),
             text if text.starts_with("ejecting") => parse_rejected_candidate(after_statement),
             "sent a voter key" => parse_wrong_voter_key(after_statement),
             "send out heartbeat on time" => Some((Problem::LateHeartbeat, "", "")),
@@ -141,25 +147,36 @@ impl ProblemReports {
             format,
             time,
         };
-        let line_source = matches!(format, Format::Etcd | Format::Hashicorp).then(|| LineSource {
+        let line_source = LineSource {
             file: file.to_owned(),
             origin: origin(line).to_owned(),
             author_changes: self.author_changes,
-        });
-        if let (Some(LineSource { file, origin, .. }), Some(stamp)) = (&line_source, time) {
+            names_nonvoter: line.contains("{Nonvoter "),
+        };
+        if statement.as_str() == RECOVERY {
+            self.forget_failures_of_join(&report, &line_source);
+            return false;
+        }
+        if let (Format::Etcd | Format::Hashicorp, Some(stamp)) = (format, time) {
             let is_replication = problem == Problem::UnreachablePeer && !statement.as_str().ends_with("RPC");
             let claim = if is_replication { Claim::Replicates } else { Claim::None };
             let timelines = self.timelines.entry(product(format, &report.system)).or_default();
-            let timeline = timelines.entry((file.clone(), origin.clone())).or_default();
+            let timeline = timelines.entry((line_source.file.clone(), line_source.origin.clone())).or_default();
             timeline.add(TimedLine { number: line_number, stamp, is_named: false, claim });
         }
-        let line_in_file = line_number - self.file_start;
-        let counted_line = self.counted_lines.entry(file.to_owned()).or_default();
-        if line_in_file > *counted_line {
-            *counted_line = line_in_file;
-            self.add(report, line_source);
-        }
+        self.add(report, Some(line_source));
         true
+    }
+
+    /// Forgets the failures to reach a new server that precede its `recovery`. It was still starting then.
+    fn forget_failures_of_join(&mut self, recovery: &ProblemReport, recovery_source: &LineSource) {
+        let local_us = |report: &ProblemReport| report.time.map(|time| time.local_us);
+        self.reports.retain(|(report, line_source)| {
+            let is_join = |source: &LineSource| source.names_nonvoter && source.source() == recovery_source.source();
+            !(line_source.as_ref().is_some_and(is_join)
+                && report.is_same_problem(recovery)
+                && local_us(report) <= local_us(recovery))
+        });
     }
 
     /// A line that shows that the problems of several servers have the same file and prefix.
@@ -201,6 +218,9 @@ impl ProblemReports {
     /// Adds a report, or merges it into an earlier one about the same problem from the same source.
     fn add(&mut self, new_report: ProblemReport, line_source: Option<LineSource>) {
         let source = line_source.as_ref().map(LineSource::source);
+        let file = source.map(|(file, ..)| file);
+        let is_same_file = |other: &Option<LineSource>| other.as_ref().map(|other| other.file.as_str()) == file;
+        let file_report_count = self.reports.iter().filter(|(_, other)| is_same_file(other)).count();
         let mut same_source_reports =
             self.reports.iter_mut().filter(|(_, line_source)| line_source.as_ref().map(LineSource::source) == source);
         if let Some((existing_report, _)) =
@@ -216,7 +236,7 @@ impl ProblemReports {
             if !new_report.detail.is_empty() {
                 existing_report.detail = new_report.detail;
             }
-        } else if self.reports.len() < REPORTS_MAX {
+        } else if file_report_count < REPORTS_MAX {
             self.reports.push((new_report, line_source));
         }
     }
@@ -240,7 +260,8 @@ impl ProblemReports {
     ) -> Vec<(usize, u32)> {
         let mut dropped_lines = Vec::new();
         self.reports.retain_mut(|(report, line_source)| {
-            let is_same_product = product(report.format, &report.system) == product(format, section_title);
+            let is_same_product = product(report.format, &report.system) == product(format, section_title)
+                && matches!(format, Format::Etcd | Format::Hashicorp);
             let Some(LineSource { file, origin, .. }) = line_source.as_ref().filter(|_| is_same_product) else {
                 return true;
             };

@@ -248,7 +248,7 @@ impl Process {
         self.lacks_leader = *format == Format::Hashicorp && parsed_line.event_kind == EventKind::Note(Note::NoLeader);
         // Kafka repeats a failed connection many times per second, and etcd its health checks.
         match &parsed_line.event_kind {
-            EventKind::Note(Note::RequestFailed(peer) | Note::ProbeFailed(peer)) => {
+            EventKind::Note(Note::RequestFailed(peer, _) | Note::ProbeFailed(peer)) => {
                 if self.failing_peers.contains(peer) {
                     return;
                 }

@@ -14,10 +14,11 @@ use crate::process::{LocatedReading, Processes};
 use crate::readers::{Readers, Reading, recorded};
 use crate::recording::{Opening, is_recordable};
 use crate::silence::Aftermaths;
-use crate::sources::FileNames;
+use crate::sources::Files;
 use crate::split::{Record, Splitter};
 use crate::test_outcome::{EmptyRun, Ending, shortened};
 use crate::unwrap::{Unwrapped, Unwrapper, origin};
+use flate2::Crc;
 use std::io::Read;
 
 /// The maximum number of rejected lines that are listed, and likewise of unrelated lines.
@@ -39,9 +40,10 @@ struct LineCounts {
 #[derive(Debug)]
 pub struct Importer {
     readers: Readers,
-    file_names: FileNames,
-    /// The name of the current file, or of the earlier file of which it is a copy.
-    original_name: String,
+    files: Files,
+    /// The name of the current file, and the checksum of each of its lines.
+    file_name: String,
+    line_checksums: Vec<u32>,
     processes: Processes,
     aftermaths: Aftermaths,
     /// The parsed lines that `processes` has finished with, and that go to `splitter` next.
@@ -75,8 +77,9 @@ impl Importer {
     pub fn new(patterns: &str) -> Result<Self, ReadError> {
         Ok(Self {
             readers: Readers::new(patterns)?,
-            file_names: FileNames::default(),
-            original_name: String::new(),
+            files: Files::default(),
+            file_name: String::new(),
+            line_checksums: Vec::new(),
             processes: Processes::default(),
             aftermaths: Aftermaths::new(),
             ready_readings: Vec::new(),
@@ -97,21 +100,25 @@ impl Importer {
     }
 
     /// Reads one file to its end. It may be compressed with gzip, and is UTF-8 unless a byte order mark declares
-    /// UTF-16. [`Import::undecodable`] counts the lines with invalid bytes. If a different file had the same name,
-    /// this one gets a number, as in `raft (2).log`.
+    /// UTF-16. [`Import::undecodable`] counts the lines with invalid bytes. If another file had the same name,
+    /// this one gets a number, as in `raft (2).log`. [`Import::copies`] lists the files that are left out as copies.
     ///
     /// # Errors
     /// [`ReadError::File`] if it cannot be read, or exceeds a [`Limit`].
     pub fn add(&mut self, name: &str, source: &mut dyn Read) -> Result<(), ReadError> {
         let lines = Lines::new(source).map_err(|problem| ReadError::File { name: name.to_owned(), problem })?;
-        let head = lines.head();
-        let name = self.file_names.distinct(name, &head);
+        let name = self.files.distinct_name(name);
         self.import.files.push((name.clone(), self.line));
-        self.original_name = self.file_names.original(&name, head);
-        self.splitter.start_file(&self.original_name);
-        self.problem_reports.start_file(self.line);
+        self.file_name.clone_from(&name);
+        self.splitter.start_file(&name);
+        self.problem_reports.start_file();
         self.start_run();
-        self.add_lines(lines).map_err(|problem| ReadError::File { name, problem })?;
+        self.add_lines(lines).map_err(|problem| ReadError::File { name: name.clone(), problem })?;
+        if let Some(file_copy) = self.files.add(name, std::mem::take(&mut self.line_checksums)) {
+            self.splitter.remove_file(&file_copy.copy);
+            self.problem_reports.remove_file(&file_copy.copy);
+            self.import.copies.push(file_copy);
+        }
         if self.splitter.has_too_many_nodes { Err(ReadError::TooManyNodes) } else { Ok(()) }
     }
 
@@ -287,9 +294,16 @@ impl Importer {
         let is_trace_line = readings.iter().flatten().any(|reading| reading.format == Format::Lines);
         let is_problem = !is_trace_line
             && !self.splitter.is_recording()
-            && self.problem_reports.read(&self.original_name, line_number, text);
+            && self.problem_reports.read(&self.file_name, line_number, text);
+        let is_understood = is_problem || readings.as_ref().is_ok_and(|readings| !readings.is_empty());
         if let Some(excerpts) = &mut self.excerpts {
-            excerpts.add(line_number, text, is_problem || readings.as_ref().is_ok_and(|readings| !readings.is_empty()));
+            excerpts.add(line_number, text, is_understood);
+        }
+        // A copy of a growing file may end in the middle of a line.
+        if line.is_terminated || is_understood {
+            let mut checksum = Crc::new();
+            checksum.update(text.as_bytes());
+            self.line_checksums.push(checksum.sum());
         }
         let readings = match readings {
             Ok(readings) if !readings.is_empty() => readings,

@@ -1,7 +1,7 @@
 //! Replays a trace, and provides the state of each node and the messages in flight at any position.
 
 use crate::calls::Calls;
-use crate::elections::{Election, listed_elections};
+use crate::elections::{Election, Standing, is_campaigning, listed_elections};
 use crate::import::Trace;
 use crate::inferred_node::InferredNode;
 use crate::line::{Event, EventKind, Kind, Message, Note};
@@ -162,12 +162,14 @@ impl Replay {
         })
     }
 
-    /// Whether the winner logs nothing while a node campaigns against it. The table has no row for that if the winner
+    /// Whether the winner logs nothing while a voter campaigns against it. The table has no row for that if the winner
     /// is heard from again.
     fn is_unheard(&self, election: &Election) -> bool {
         let is_silent = |node| self.trace.silences.is_silent(node, self.now_us());
+        let voters = election.leader.and_then(|leader| self.minds()[leader.index()].voters);
         let campaigns = |(node, inferred_node): (ReplicaId, &InferredNode)| {
             is_campaigning(inferred_node.role)
+                && voters.is_none_or(|voters| voters.is_empty() || voters.contains(node))
                 && self.last_replayed(&self.campaign_events[node.index()]) > Some(election.event)
                 && !is_silent(node)
         };
@@ -185,6 +187,15 @@ impl Replay {
     pub fn outage(&self) -> Option<&Election> {
         let (_, next_election) = self.elections_around();
         next_election
+    }
+
+    /// Whether the replay shows no leader, although the lines allow that the cluster has one.
+    #[must_use]
+    pub fn assumes_outage(&self) -> bool {
+        match self.outage() {
+            Some(election) => election.standing != Some(Standing::Established),
+            None => self.listed_leadership().is_some_and(|election| self.is_unheard(election)),
+        }
     }
 
     /// The last of these ascending event indexes that has been replayed.
@@ -210,7 +221,11 @@ impl Replay {
         let shares_term =
             latest_election.is_some_and(|election| election.term == inferred_node.term && election.leader != Some(id));
         let is_deposed = inferred_node.role == Some(RoleKind::Leader) && !shares_term;
-        inferred_node.is_unreachable || is_deposed && self.last_replayed(&self.events_by_node[id.index()]) < deposed_at
+        // A node that campaigns while the others have a leader is probably the one that is cut off.
+        let is_witness =
+            |peer: ReplicaId| !is_campaigning(self.minds()[peer.index()].role) || self.leadership().is_none();
+        inferred_node.unreached_by.iter().any(is_witness)
+            || is_deposed && self.last_replayed(&self.events_by_node[id.index()]) < deposed_at
     }
 
     /// Whether the end of the node's log is known now. Most systems log it only during elections.
@@ -325,10 +340,6 @@ impl Replay {
         let until = self.flying.partition_point(|message| message.sent < position);
         self.flying[from..until].iter().filter(move |message| message.ends() >= position)
     }
-}
-
-const fn is_campaigning(role: Option<RoleKind>) -> bool {
-    matches!(role, Some(RoleKind::Prospective | RoleKind::Candidate))
 }
 
 /// The position from which each node is shown. It is 0, unless a configuration without the node was in force at an

@@ -6,7 +6,10 @@
 use crate::clock::Clock;
 use crate::format::Format;
 use crate::line::{Event, EventKind, Note, ReportedState};
+use raftwerk_engine::raft::RoleKind;
+use std::cmp::Ordering;
 
+const MILLISECOND_US: u64 = 1_000;
 const SECOND_US: u64 = 1_000_000;
 /// A longer pause between two files may hide a file that was not imported.
 const CONTINUOUS_US: u64 = 2 * SECOND_US;
@@ -43,12 +46,17 @@ pub(crate) fn join_files(
         )
     };
     files.retain(|file| !file.is_empty());
-    // `journalctl -r` and log search tools list the newest line first.
+    // `journalctl -r` and log search tools list the newest line first. Many of them compare only whole milliseconds.
+    let sorting_time = |&event_index: &usize| time_us(event_index) / MILLISECOND_US;
+    let is_tie = |one: &usize, other: &usize| sorting_time(one) == sorting_time(other);
     for file in &mut files {
-        // It takes at least three different times to tell a reversed file from a single jump of the clock.
-        let has_many_times = file.chunk_by(|&earlier, &later| time_us(earlier) == time_us(later)).nth(2).is_some();
-        if has_many_times && file.iter().rev().is_sorted_by_key(|&event_index| time_us(event_index)) {
+        // Two different times may be a single jump of the clock, so then the terms must fall too.
+        let time_count = file.chunk_by(is_tie).take(3).count();
+        let terms = || file.iter().filter_map(|&event_index| events[event_index].now.term);
+        let is_plausible = time_count == 3 || time_count == 2 && terms().next() > terms().next_back();
+        if is_plausible && file.iter().rev().is_sorted_by_key(sorting_time) {
             file.reverse();
+            settle_ties(events, file.chunk_by_mut(is_tie).collect(), tick_us);
         }
     }
     files.sort_by_cached_key(|file| sort_key(file));
@@ -110,6 +118,47 @@ pub(crate) fn join_files(
         sequence.push(entry.event_index);
     }
     sequence
+}
+
+/// The place of an event among those of one election, or of one request that a node handles.
+const fn step(event: &Event) -> Option<u8> {
+    Some(match (&event.what, event.now.role) {
+        (EventKind::Note(Note::Timeout { .. }), _) => 0,
+        (EventKind::Receive(_), _) => 3,
+        (EventKind::Send(message), _) if message.is_answer => 4,
+        (EventKind::Note(Note::Tally(_)), _) => 4,
+        (_, Some(RoleKind::Prospective)) => 1,
+        (_, Some(RoleKind::Candidate)) => 2,
+        (_, Some(RoleKind::Leader)) => 5,
+        _ => return None,
+    })
+}
+
+/// Orders the `ties` of a reversed file: its runs of events with equal times. A tool that reads backwards has reversed
+/// them too, but one that sorts by time has not. Their contents decide which it was. The order may also be arbitrary, so
+/// a term that still falls within a tie is no proof of anything, and is sorted away.
+fn settle_ties(events: &[Event], ties: Vec<&mut [usize]>, tick_us: u64) {
+    let progress = |&[earlier, later]: &[usize; 2]| {
+        let measures = |event: &Event| {
+            [Some(event.at_us / tick_us), event.now.term.map(u64::from), step(event).map(u64::from), event.now.commit]
+        };
+        let pairs = measures(&events[earlier]).into_iter().zip(measures(&events[later]));
+        pairs.filter_map(|(before, after)| Some(after?.cmp(&before?))).fold(Ordering::Equal, Ordering::then) as i64
+    };
+    let is_backwards = ties.iter().flat_map(|tie| tie.array_windows()).map(progress).sum::<i64>() < 0;
+    for tie in ties {
+        if is_backwards {
+            tie.reverse();
+        }
+        // An event without a term stays with the one before it.
+        let (mut term, mut sorted_tie) = (None, Vec::new());
+        for &event_index in &*tie {
+            term = events[event_index].now.term.or(term);
+            sorted_tie.push((term, event_index));
+        }
+        sorted_tie.sort_by_key(|&(term, _)| term);
+        tie.iter_mut().zip(sorted_tie).for_each(|(slot, (_, event_index))| *slot = event_index);
+    }
 }
 
 fn count_term_decreases(events: &[Event], entries: &[EventInBlock]) -> usize {

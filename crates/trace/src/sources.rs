@@ -3,6 +3,7 @@
 //!
 //! A node that never names itself in its lines is shown under the name of its source.
 
+use crate::import::FileCopy;
 use crate::split::SectionPart;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -30,34 +31,46 @@ pub(crate) fn source_key<'a>(origin: &'a str, file: &'a str) -> &'a str {
     dots.find(is_extension).map_or(origin_or_file, |dot| &origin_or_file[..dot])
 }
 
-/// Keeps apart files that have the same name, as the logs of several servers often do, and recognises a copy that has
-/// another name.
+/// The files of an import so far. It keeps apart those that have the same name, as the logs of several servers often do,
+/// and recognises a copy, which must not count as another server.
 #[derive(Debug, Default)]
-pub(crate) struct FileNames {
-    /// The [head](crate::decode::Lines::head) of each different file that was added under a name.
-    heads_by_name: BTreeMap<String, Vec<Vec<u8>>>,
-    /// The first file that had each head.
-    names_by_head: BTreeMap<Vec<u8>, String>,
+pub(crate) struct Files {
+    names: BTreeSet<String>,
+    /// The name of each file that is no copy, and the checksum of each of its lines.
+    originals: Vec<(String, Vec<u32>)>,
 }
 
-impl FileNames {
-    /// The name, with a number if a different file has it. After the extension, the number would mark a rotated file.
-    pub(crate) fn distinct(&mut self, name: &str, head: &[u8]) -> String {
-        let heads = self.heads_by_name.entry(name.to_owned()).or_default();
-        let index = heads.iter().position(|known_head| known_head == head).unwrap_or_else(|| {
-            heads.push(head.to_vec());
-            heads.len() - 1
-        });
-        if index == 0 {
-            return name.to_owned();
-        }
+impl Files {
+    /// The name, with a number if another file has it. After the extension, the number would mark a rotated file.
+    pub(crate) fn distinct_name(&mut self, name: &str) -> String {
         let (stem, extension) = name.split_at(source_key("", name).len());
-        self.distinct(format!("{stem} ({}){extension}", index + 1).trim_start(), head)
+        let mut distinct_name = name.to_owned();
+        for number in 2.. {
+            if self.names.insert(distinct_name.clone()) {
+                break;
+            }
+            format!("{stem} ({number}){extension}").trim_start().clone_into(&mut distinct_name);
+        }
+        distinct_name
     }
 
-    /// The name of the file of which this one is a copy, or else its own. A copy must not count as another server.
-    pub(crate) fn original(&mut self, name: &str, head: Vec<u8>) -> String {
-        self.names_by_head.entry(head).or_insert_with(|| name.to_owned()).clone()
+    /// Adds a file that has been read. If it agrees with an earlier one to the end of either, the shorter is a copy.
+    pub(crate) fn add(&mut self, name: String, checksums: Vec<u32>) -> Option<FileCopy> {
+        let agrees = |other: &[u32]| other.starts_with(&checksums) || checksums.starts_with(other);
+        match self.originals.iter_mut().find(|(_, other_checksums)| agrees(other_checksums)) {
+            _ if checksums.is_empty() => None,
+            Some((original, other_checksums)) if other_checksums.len() >= checksums.len() => {
+                Some(FileCopy { copy: name, original: original.clone() })
+            }
+            Some(shorter_file) => {
+                let (copy, _) = std::mem::replace(shorter_file, (name.clone(), checksums));
+                Some(FileCopy { copy, original: name })
+            }
+            None => {
+                self.originals.push((name, checksums));
+                None
+            }
+        }
     }
 }
 

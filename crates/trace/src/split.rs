@@ -153,6 +153,11 @@ impl Splitter {
         self.file = CurrentFile { name: name.to_owned(), ..CurrentFile::default() };
     }
 
+    /// Forgets a file that has ended.
+    pub(crate) fn remove_file(&mut self, name: &str) {
+        self.parts.retain(|part| part.file_name != name);
+    }
+
     pub(crate) fn end_file(&mut self) {
         self.close_run(false);
     }

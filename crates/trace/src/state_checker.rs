@@ -6,6 +6,7 @@
 //! Each [`Event`] is one line: `what` says what happened, and `now` is the state that the line prints, in which `last`
 //! is the last log index. An [`InferredNode`] accumulates what the lines so far reveal about one node.
 
+use crate::assumed_voters::AssumedVoters;
 use crate::detail::{Detail, Entry};
 use crate::inferred_node::{InferredNode, PendingLogEffects};
 use crate::line::{Event, EventKind, Kind, Message, Note, ReportedState};
@@ -128,6 +129,7 @@ pub struct Fault {
 #[derive(Clone, Debug, Default)]
 pub struct StateChecker {
     pub inferred_nodes: Vec<InferredNode>,
+    assumed_voters: AssumedVoters,
     /// The first leader of each term, and its voters.
     leaders_by_term: BTreeMap<u32, (ReplicaId, Option<ReplicaSet>)>,
     /// The terms of committed entries.
@@ -146,8 +148,9 @@ pub struct StateChecker {
 impl StateChecker {
     /// Creates a checker that has seen no event.
     #[must_use]
-    pub fn new(node_count: usize) -> Self {
-        Self { inferred_nodes: vec![InferredNode::default(); node_count], ..Self::default() }
+    pub(crate) fn new(node_count: usize, events: &[Event]) -> Self {
+        let assumed_voters = AssumedVoters::new(node_count, events);
+        Self { inferred_nodes: vec![InferredNode::default(); node_count], assumed_voters, ..Self::default() }
     }
 
     /// Continues from known node states. Rules that compare nodes are checked only against later events.
@@ -159,6 +162,7 @@ impl StateChecker {
     pub fn check_event(&mut self, event: &Event) -> &[FaultKind] {
         self.fault_kinds.clear();
         self.details.clear();
+        self.assumed_voters.observe(event);
         let id = event.node;
         let inferred_node = &mut self.inferred_nodes[id.index()];
         // A process still logs while it closes its connections.
@@ -167,7 +171,7 @@ impl StateChecker {
             EventKind::Note(Note::Unreachable(_) | Note::Reachable(_) | Note::ShuttingDown | Note::Pause { .. })
                 | EventKind::Note(Note::ProbeFailed(_) | Note::NoLeader)
         ) {
-            (inferred_node.is_down, inferred_node.is_unreachable) = (false, false);
+            (inferred_node.is_down, inferred_node.unreached_by) = (false, ReplicaSet::default());
         }
         match &event.what {
             EventKind::Start => inferred_node.start(event.now.term),
@@ -223,10 +227,10 @@ impl StateChecker {
                 inferred_node.has_lost_log = true;
                 self.fault_kinds.push(FaultKind::ForgotLog { from: commit, to: last });
             }
-            Note::Unreachable(peer) | Note::RequestFailed(peer) => {
-                self.inferred_nodes[peer.index()].is_unreachable = true;
+            Note::Unreachable(peer) | Note::RequestFailed(peer, _) => {
+                self.inferred_nodes[peer.index()].unreached_by.insert(id);
             }
-            Note::Reachable(peer) => self.inferred_nodes[peer.index()].is_unreachable = false,
+            Note::Reachable(peer) => self.inferred_nodes[peer.index()].unreached_by = ReplicaSet::default(),
             Note::HigherTerm { from, term } => self.inferred_nodes[from.index()].record_persisted_term(term),
             _ => {}
         }
@@ -239,7 +243,7 @@ impl StateChecker {
             let inferred_node = &self.inferred_nodes[id.index()];
             return inferred_node.voters.filter(|voters| !voters.is_empty() && !inferred_node.has_stale_voters);
         }
-        Some(ReplicaSet::first(u8::try_from(self.inferred_nodes.len()).unwrap_or(0)))
+        Some(self.assumed_voters.nodes)
     }
 
     /// Checks and records the state that a line reports for its node. The line of a message's arrival (`is_arrival`)

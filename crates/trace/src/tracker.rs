@@ -24,7 +24,7 @@ impl Tracker {
         if calls.has_only_messages() {
             Self::Recorded(Observer::new(node_count, &trace.events, calls), vec![InferredNode::default(); node_count])
         } else {
-            Self::Printed(StateChecker::new(node_count))
+            Self::Printed(StateChecker::new(node_count, &trace.events))
         }
     }
 

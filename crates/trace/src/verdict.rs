@@ -6,6 +6,7 @@
 use crate::activity::{Activity, activities};
 use crate::calls::{Calls, stage_and_message};
 use crate::coverage::Coverage;
+use crate::elections::{listed_elections, search_hints};
 use crate::evidence::evidence;
 use crate::format::Format;
 use crate::import::{Section, Trace};
@@ -81,7 +82,7 @@ impl Verdict {
 
         // First, check the printed state. These checks assume that a node prints each message at the moment at which it
         // acts on it, so they skip the messages of a recording.
-        let mut checker = StateChecker::new(node_count);
+        let mut checker = StateChecker::new(node_count, events);
         let printed_events = events
             .iter()
             .enumerate()
@@ -134,7 +135,9 @@ impl Verdict {
             add_progress_hints(&mut hints, trace, calls, &activities);
         }
         hints.extend(leaderless::rejected_candidate_hints(trace.format, &activities));
-        hints.extend(leaderless::unheard_leader_hints(trace, calls));
+        if trace.format.is_known_system() {
+            hints.extend(search_hints(trace, &listed_elections(trace, calls)));
+        }
         hints.extend(message_hints);
         Self { violations, total: violation_count, hints, suspicions, coverage, activities }
     }

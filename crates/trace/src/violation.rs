@@ -2,9 +2,10 @@
 //! suspicious pattern that a correct node could also show.
 
 use crate::detail::{Detail, Entry};
+use crate::elections::Standing;
 use crate::line::Kind;
 use crate::state_checker::{Fault, FaultKind};
-use raftwerk_engine::raft::ReplicaId;
+use raftwerk_engine::raft::{ReplicaId, ReplicaSet};
 use serde::{Deserialize, Serialize};
 
 /// A [`Fault`] with everything that the report needs to explain it.
@@ -114,6 +115,8 @@ pub enum Stall {
     RejectedWithoutTerm,
     /// The leader logs nothing while this node keeps campaigning, and is then heard from again.
     UnheardLeader { candidate: ReplicaId },
+    /// The node has no leader, while the election table shows no outage.
+    Leaderless,
 }
 
 impl Stall {
@@ -130,4 +133,18 @@ pub struct Hint {
     /// The first and the last event of the pattern.
     pub events: [usize; 2],
     pub stall: Stall,
+}
+
+impl Hint {
+    /// `None` unless the hint is about a time without a leader.
+    #[must_use]
+    pub fn standing(&self) -> Option<Standing> {
+        match self.stall {
+            Stall::Leaderless => Some(Standing::OwnView),
+            Stall::UnheardLeader { candidate } => {
+                Some(Standing::Open { leaderless: ReplicaSet::only(candidate), others: ReplicaSet::only(self.node) })
+            }
+            _ => None,
+        }
+    }
 }

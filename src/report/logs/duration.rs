@@ -46,16 +46,18 @@ pub(super) fn format_length(length_us: u64, clock: Clock, bound: Bound) -> Strin
     }
 }
 
+/// Formats the length of an interval. A lower bound of less than a millisecond says nothing, and gives `None`.
+pub(super) fn format_bound(trace: &Trace, clock: Clock, interval: Interval, bound: Bound) -> Option<String> {
+    let length_us = bound_us(trace, clock, interval, bound);
+    (bound == Bound::Upper || length_us >= US_PER_MS).then(|| format_length(length_us, clock, bound))
+}
+
 /// The time without a leader before an election, as a range or a single bound. If the log proves no bound for the
 /// cluster, it is the time for which one node had no leader. `None` if that is unknown too.
 #[must_use]
 pub fn duration(trace: &Trace, clock: Option<Clock>, election: &Election) -> Option<String> {
     let clock = clock?;
-    let format_bound = |interval: Option<Interval>, bound| {
-        let length_us = bound_us(trace, clock, interval?, bound);
-        // A lower bound of less than a millisecond says nothing.
-        (bound == Bound::Upper || length_us >= US_PER_MS).then(|| format_length(length_us, clock, bound))
-    };
+    let format_bound = |interval: Option<Interval>, bound| format_bound(trace, clock, interval?, bound);
     let (lower_bound, upper_bound) =
         (format_bound(election.shortest, Bound::Lower), format_bound(election.longest, Bound::Upper));
     // Without a lower bound, the time since the old leader stepped down says more than an upper bound alone. The

@@ -234,13 +234,21 @@ impl Finding {
         };
         // A start on the first line of the proof is not between its lines.
         let after_restart = evidence.iter().skip(1).any(is_restart);
+        let mut text = plain(trace, &describe_violation(trace, violation));
+        // The recorder sees every node of its cluster start.
+        if matches!(fault.wrong, FaultKind::LedWithoutMajority { .. } | FaultKind::CommittedWithoutMajority { .. })
+            && !calls.has_only_messages()
+            && trace.events[..=fault.event].iter().all(|event| event.now.voters.is_none())
+        {
+            text = label!("name-sentences", first = text, second = label!("trace-fault-assumed-voters"));
+        }
         Self {
             at: Citation::new(import, trace, fault.event),
             code: violation.code(),
             node: trace.names[fault.node.index()].clone(),
             term: violation.term,
             after_restart,
-            text: plain(trace, &describe_violation(trace, violation)),
+            text,
             rule: match violation.suspect {
                 Some(Suspect::RequestFields) => language().label("trace-rule-last-entry"),
                 _ => language().trace_rule(fault.wrong),

@@ -5,10 +5,12 @@ use super::citation::Citation;
 use super::names::full_name;
 use super::names::plain;
 use super::proof::ProofStep;
+use super::standing::{own_view, standing_code};
 use crate::text::Sentence;
 use crate::text::log_event::{node, rpc_name};
 use crate::trace::{
-    Calls, Clock, Entry, Event, EventKind, Hint, Import, Kind, Problem, ProblemReport, Section, Stall, Trace, Verdict,
+    Clock, Entry, Event, EventKind, Hint, Import, Interval, Kind, Problem, ProblemReport, Section, Stall, Trace,
+    Verdict,
 };
 use crate::{label, tr};
 use serde::Serialize;
@@ -24,6 +26,8 @@ pub struct HintRow {
     pub node: String,
     pub text: String,
     pub advice: String,
+    /// For a hint about a time without a leader: how much the lines prove, as in the election table.
+    pub standing: Option<&'static str>,
     /// The term and the number of repetitions, where they apply, and for `refusals` the last prevLogIndex.
     pub term: Option<u32>,
     pub count: Option<u32>,
@@ -43,7 +47,12 @@ fn is_pre_vote(event: &Event) -> bool {
 }
 
 /// The stable code, the sentence and the advice for a hint whose pattern lasted `elapsed_ms`.
-fn describe_hint(trace: &Trace, hint: &Hint, elapsed_ms: u64) -> (&'static str, Sentence, String) {
+fn describe_hint(
+    trace: &Trace,
+    clock: Option<Clock>,
+    hint: &Hint,
+    elapsed_ms: u64,
+) -> (&'static str, Sentence, String) {
     // Like `tr!`, with the hint's node as the argument `node`.
     macro_rules! hint {
         ($id:expr $(, $name:ident = $value:expr)*) => { tr!($id, node = node(hint.node) $(, $name = $value)*) };
@@ -123,6 +132,10 @@ fn describe_hint(trace: &Trace, hint: &Hint, elapsed_ms: u64) -> (&'static str, 
             hint!("trace-hint-unheard-leader", peer = node(candidate), seconds = seconds),
             label!("trace-hint-unheard-leader-advice"),
         ),
+        Stall::Leaderless => {
+            let [from, to] = hint.events;
+            ("leaderless_node", own_view(trace, clock, Interval { from, to }), label!("trace-hint-leaderless-advice"))
+        }
         Stall::RejectedHeartbeats => (
             "rejected_heartbeats",
             hint!("trace-hint-rejected-heartbeats"),
@@ -145,9 +158,9 @@ fn format_seconds(duration_us: u64) -> String {
 }
 
 impl HintRow {
-    fn new(import: &Import, trace: &Trace, calls: &Calls, hint: &Hint) -> Self {
+    fn new(import: &Import, trace: &Trace, section: &Section, hint: &Hint) -> Self {
         let [first_us, last_us] = hint.events.map(|event_index| trace.events[event_index].at_us);
-        let (code, text, advice) = describe_hint(trace, hint, last_us.saturating_sub(first_us) / 1000);
+        let (code, text, advice) = describe_hint(trace, section.clock, hint, last_us.saturating_sub(first_us) / 1000);
         let (term, count, terms, prev_index) = match hint.stall {
             Stall::Refusals { term, count, previous_index, .. } => (Some(term), Some(count), None, previous_index),
             Stall::NeverCampaigns { terms } | Stall::NoLeader { terms, .. } => (None, None, Some(terms), None),
@@ -157,6 +170,7 @@ impl HintRow {
             Stall::RejectedCandidate { count, .. } => (None, Some(count), None, None),
             Stall::NoElection { .. }
             | Stall::UnheardLeader { .. }
+            | Stall::Leaderless
             | Stall::BlockedHandler(_)
             | Stall::RejectedHeartbeats
             | Stall::RejectedWithoutTerm
@@ -165,7 +179,7 @@ impl HintRow {
         let evidence: Vec<_> = hint.events.map(|event_index| Citation::new(import, trace, event_index)).into();
         let evidence_text = hint
             .events
-            .map(|event_index| ProofStep::new(trace, calls, event_index, /* shows_vote */ false).to_text())
+            .map(|event_index| ProofStep::new(trace, &section.calls, event_index, /* shows_vote */ false).to_text())
             .into();
         let (node_name, text) = (trace.names[hint.node.index()].clone(), plain(trace, &text));
         let (citation, lines) = (
@@ -178,6 +192,7 @@ impl HintRow {
             node: node_name,
             text,
             advice,
+            standing: hint.standing().map(standing_code),
             term,
             count,
             prev_index,
@@ -233,6 +248,7 @@ impl HintRow {
                 count = *count
             ),
             advice: label!(advice_id),
+            standing: None,
             term: None,
             count: Some(*count),
             prev_index: None,
@@ -245,8 +261,7 @@ impl HintRow {
 
     /// All hints of a section. `trace` is passed separately because the page moves a section's events into its replay.
     pub(crate) fn all(import: &Import, section: &Section, trace: &Trace, verdict: &Verdict) -> Vec<Self> {
-        let calls = &section.calls;
-        let pattern_rows = verdict.hints.iter().map(|hint| Self::new(import, trace, calls, hint));
+        let pattern_rows = verdict.hints.iter().map(|hint| Self::new(import, trace, section, hint));
         pattern_rows
             .chain(
                 section.troubles.iter().map(|report| Self::from_problem_report(import, trace, section.clock, report)),

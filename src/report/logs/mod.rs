@@ -8,4 +8,5 @@ pub mod hints;
 pub mod names;
 pub mod proof;
 pub mod report;
+pub(crate) mod standing;
 pub mod summary;

@@ -10,13 +10,14 @@ use super::findings::Finding;
 use super::hints::HintRow;
 use super::names::full_name;
 use super::names::{node_name, trace_terminology};
+use super::standing::{open_readings, standing_code, standing_text};
 use super::summary::{describe_print_mistakes, headline, recorder_notes, test_advice, test_message};
 use crate::label;
 use crate::raft::ReplicaSet;
 use crate::text::capital;
 use crate::trace::{
-    Cause, Check, Clock, Coverage, Election, Event, Format, Import, Interval, Restart, Section, Trace, Verdict,
-    listed_elections,
+    Cause, Check, Clock, Coverage, Election, Event, FileCopy, Format, Import, Interval, Restart, Section, Standing,
+    Trace, Verdict, listed_elections,
 };
 use serde::Serialize;
 
@@ -47,6 +48,9 @@ pub struct ElectionRow {
     pub leaderless_max_ms: Option<f64>,
     pub min_between: Option<CitedInterval>,
     pub max_between: Option<CitedInterval>,
+    /// How much the lines prove about the outage, as a stable code and as sentences.
+    pub standing: Option<&'static str>,
+    pub standing_text: Option<String>,
     /// Whether elections may be missing between the previous row and this one.
     pub may_follow_unlisted: bool,
     /// The line that shows the election.
@@ -115,14 +119,11 @@ fn cause_code_and_text(trace: &Trace, election: &Election) -> (&'static str, Str
             ("forced_new_cluster", label!("trace-cause-forced", node = node_name(trace, node)))
         }
     };
-    let (code, text) = match election.missing_quorum {
-        Some(nodes) => ("no_quorum", label!("trace-cause-no-quorum", cause = text, nodes = node_names(trace, nodes))),
-        None => (code, text),
-    };
-    match election.previous.filter(|_| election.is_previous_unheard) {
-        Some(leader) => (code, label!("trace-cause-unheard", cause = text, leader = node_name(trace, leader))),
-        None => (code, text),
-    }
+    let Some(nodes) = election.missing_quorum else { return (code, text) };
+    // A node that is cut off cannot reach the others either, and they may well have a quorum.
+    let is_established = election.standing == Some(Standing::Established);
+    let label_id = if is_established { "trace-cause-no-quorum" } else { "trace-cause-no-contact" };
+    ("no_quorum", label!(label_id, cause = text, nodes = node_names(trace, nodes)))
 }
 
 /// Whether, in a log without timestamps, the line that shows a cause is known to precede its election. Lines of
@@ -154,9 +155,21 @@ impl ElectionRow {
             Some(date) if spans_days => format!("{date} {time}"),
             _ => time.clone(),
         });
+        let mut cause_cell = cause_text.clone();
+        if election.may_follow_unlisted {
+            cause_cell = label!("trace-after-unlisted", cause = cause_cell);
+        }
+        if let (None, Some(Standing::Open { leaderless, others })) = (&leader, election.standing) {
+            cause_cell =
+                label!("trace-cause-open", cause = cause_cell, readings = open_readings(trace, leaderless, others));
+        }
         let cells = [
             election.term.map_or_else(placeholder, |term| term.to_string()),
-            leader.as_deref().map_or_else(|| label!("trace-none"), full_name),
+            match (&leader, election.standing) {
+                (Some(leader), _) => full_name(leader),
+                (None, Some(Standing::Established)) => label!("trace-none"),
+                (None, _) => label!("trace-unknown"),
+            },
             match (&leader, timestamp) {
                 (None, _) => label!("trace-end"),
                 (_, None) => label!("trace-unknown"),
@@ -165,11 +178,7 @@ impl ElectionRow {
             },
             duration(trace, clock, election)
                 .unwrap_or_else(|| if leader.is_none() { label!("trace-unknown") } else { placeholder() }),
-            if election.may_follow_unlisted {
-                label!("trace-after-unlisted", cause = cause_text.as_str())
-            } else {
-                cause_text.clone()
-            },
+            cause_cell,
         ];
         // A log without timestamps has no clock, and therefore no durations.
         #[expect(clippy::cast_precision_loss, reason = "52 bits of microseconds are 142 years")]
@@ -192,6 +201,8 @@ impl ElectionRow {
             leaderless_max_ms: bound_ms(election.longest, Bound::Upper),
             min_between: cite_interval(election.shortest),
             max_between: cite_interval(election.longest),
+            standing: election.standing.map(standing_code),
+            standing_text: standing_text(trace, clock, election),
             may_follow_unlisted: election.may_follow_unlisted,
             at: cite(election.event),
             cause_at: election.cause_event.filter(|_| is_ordered).map(cite),
@@ -281,7 +292,11 @@ fn input_warnings(import: &Import) -> impl Iterator<Item = String> {
         let title = if run.title.is_empty() { label!("trace-unnamed-test") } else { run.title.clone() };
         label!("trace-failed-without-calls", title = title, message = message)
     });
-    warnings.into_iter().flatten().chain(failures)
+    let copies = import
+        .copies
+        .iter()
+        .map(|FileCopy { copy, original }| label!("trace-copy", copy = copy.as_str(), original = original.as_str()));
+    warnings.into_iter().flatten().chain(copies).chain(failures)
 }
 
 /// Every caveat about the input, and about the times and nodes of a section. The page, the command and the package all

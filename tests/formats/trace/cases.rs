@@ -73,7 +73,7 @@ fn a_truncated_timestamp_does_not_reorder_files() {
 fn test_runs_are_separate_and_the_files_of_one_run_are_merged() {
     let run = |node| format!("=== RUN   TestA\nTest (3A): a ...\n{{\"node\":{node},\"role\":\"leader\",\"term\":1}}\n");
     assert_eq!(text(run(1) + &run(2)).sections.len(), 2);
-    assert_eq!(import(&[("a", run(1)), ("b", run(1))]).sections.len(), 2);
+    assert_eq!(import(&[("a", run(1)), ("b", run(1).replace(": a ...", ": a ... "))]).sections.len(), 2);
     assert_eq!(fault_lines(&import(&[("a", run(1)), ("b", run(2))])), [3]);
     let early = text(run(1) + "  ... Passed --\n{\"node\":1,\"term\":0}\n");
     assert_eq!((fault_lines(&early), early.between_tests), (vec![], 1));
@@ -110,7 +110,11 @@ fn followers_name_the_leader_and_a_log_may_end_without_one() {
     let replay = at_end(text(case("L08-follower-only.log")));
     assert_eq!(plain(&replay.trace, &narration(&replay).headline), "c3c0ffee00000003 is the leader in term 5.");
     let stuck = table(&text(case("L08-pre-vote-only.log")));
-    assert_eq!(stuck, ["– | none | end of log | unknown (4.0 s on a1c0ffee00000001) | timeout waiting for the leader"]);
+    assert_eq!(
+        stuck.concat().replace("c0ffee0000000", "-"),
+        "– | unknown | end of log | unknown (4.0 s on a1-1) | timeout waiting for the leader; \
+         open: a1-1 may have been cut off, or b2-2 and c3-3 may have been down"
+    );
 }
 
 #[test]
@@ -125,7 +129,7 @@ fn an_isolated_follower_is_not_an_outage() {
     ];
     let leader_runs_on = ["06.0 a [term: 2] ignored a MsgAppResp message with lower term"];
     assert_eq!(table(&timed(&[&lines[..4], &leader_runs_on].concat())).len(), 1);
-    assert!(table(&timed(&lines[..4]))[1].ends_with("a was not heard from again"));
+    assert!(table(&timed(&lines[..4]))[1].ends_with("open: c may have been cut off, or a and b may have been down"));
     assert_eq!(table(&timed(&lines))[1], "3 | b | 10:00:50.500 | at most 50.4 s | timeout waiting for a");
     let rejoins = [
         "09.0 a [term: 2] received a MsgVote message with higher term from c [term: 5]",

@@ -8,6 +8,8 @@ use raftwerk::internal::report::SectionReport;
 use raftwerk::internal::report::log_report as report;
 use serde_json::Value;
 
+const OPEN: &str = "open: another node may have been the leader, or the cluster may have had none";
+
 fn file(name: &str) -> String {
     std::fs::read_to_string(path(&format!("endings/{name}.log"))).expect(name)
 }
@@ -111,7 +113,7 @@ fn an_isolated_leader_gives_a_last_row_but_an_isolated_follower_does_not() {
 #[test]
 fn a_kafka_voter_without_a_leader_names_the_candidate_that_it_rejects() {
     let report = check(file("kafka-voter"));
-    assert_eq!(outage(&report), "unknown (6.0 s on node 1) | node 3 is rejected as a candidate");
+    assert_eq!(outage(&report), format!("unknown (6.0 s on node 1) | node 3 is rejected as a candidate; {OPEN}"));
     assert_eq!((hints(&report), report.hints[0].count), (vec![("rejected_candidate", "1")], Some(4)));
     assert_eq!(ending(&report, 2)[0], "Last started an election in epoch 15, at the end. Rejected by node 1.");
     let follows = "[2024-03-05 10:00:17,100] INFO [RaftManager id=1] Completed transition to FollowerState(epoch=16, leaderId=2)\n";
@@ -122,7 +124,7 @@ fn a_kafka_voter_without_a_leader_names_the_candidate_that_it_rejects() {
 #[test]
 fn a_kafka_candidate_names_its_unreachable_peers() {
     let report = check(file("kafka-candidate"));
-    assert!(outage(&report).ends_with("no quorum without node 2, node 3"), "{}", outage(&report));
+    assert!(outage(&report).contains("no contact with node 2, node 3; open: node 1 may"), "{}", outage(&report));
     assert_eq!(report.ending[0].events[0].unreachable, ["2", "3"]);
 }
 
@@ -142,7 +144,10 @@ fn a_request_that_failed_minutes_before_an_election_is_not_its_result() {
 fn a_consul_server_has_no_leader_for_the_logged_reason_until_a_write_succeeds() {
     let report = check(file("consul"));
     assert_eq!(report.elections.len(), 2);
-    assert_eq!(outage(&report), "unknown (76 s on this server) | this server aborted its election: no known peers");
+    assert_eq!(
+        outage(&report),
+        format!("unknown (76 s on this server) | this server aborted its election: no known peers; {OPEN}")
+    );
     for recovery in ["agent: Synced node info", "consul: New leader elected: server-b  "] {
         assert_eq!(outage(&check(format!("{}2024/03/05 10:01:50 [INFO] {recovery}\n", file("consul")))), "");
     }
@@ -159,7 +164,11 @@ fn an_etcd_leader_that_steps_down_in_its_own_term_lacks_the_peer_that_fails_heal
     };
     for log in [file("etcd"), file("etcd").lines().map(json).collect()] {
         let row = outage(&check(log)).replace(&"a1".repeat(8), "a").replace(&"b2".repeat(8), "b");
-        assert_eq!(row, "6.0 s since a stepped down | a lost contact with a majority; no quorum without b");
+        assert_eq!(
+            row,
+            "6.0 s since a stepped down | a lost contact with a majority; no contact with b; \
+             open: a may have been cut off, or b may have been down"
+        );
     }
     assert_eq!(check(file("etcd").replace("logterm: 4", "logterm: 3")).elections[0].cause, "stepped_down");
 }

@@ -32,7 +32,7 @@ pub fn cluster(name: &str) -> Files {
 }
 
 /// The folders within `parent` that have the logs of a cluster.
-fn clusters_in(parent: &str) -> Vec<String> {
+pub fn clusters_in(parent: &str) -> Vec<String> {
     let entries = fs::read_dir(path(parent)).expect(parent).map(|entry| entry.expect(parent).file_name());
     let names = entries.map(|name| format!("{parent}/{}", name.display()));
     let mut names: Vec<_> = names.filter(|name| !cluster(name).is_empty()).collect();
@@ -48,7 +48,7 @@ pub fn recorded_outages() -> Vec<String> {
 
 /// All recordings of real clusters.
 pub fn recordings() -> Vec<String> {
-    [clusters_in("."), recorded_outages()].concat()
+    [clusters_in("."), recorded_outages(), clusters_in("recorded-schedules")].concat()
 }
 
 /// Each choice of one or more files.

@@ -24,6 +24,7 @@ mod servers;
 mod simulated;
 mod student;
 mod test_output;
+mod unproven;
 mod unseen_input;
 
 use crate::seeds::{is_quick, seeds};

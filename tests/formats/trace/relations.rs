@@ -38,7 +38,7 @@ fn outage_ms(files: &Files, row: &ElectionRow) -> (f64, f64) {
 /// The times of each outage in the table, and of each that ended without an election and so is only a hint.
 fn reported_outages_ms(files: &Files, sections: &[SectionReport]) -> impl Iterator<Item = (f64, f64)> {
     let rows = sections.iter().flat_map(|section| &section.elections);
-    let hints = sections.iter().flat_map(|section| &section.hints).filter(|hint| hint.code == "unheard_leader");
+    let hints = sections.iter().flat_map(|section| &section.hints).filter(|hint| hint.standing.is_some());
     let hinted_ms = hints.map(|hint| (line_ms(files, &hint.evidence[0]), line_ms(files, &hint.evidence[1])));
     rows.map(|row| outage_ms(files, row)).chain(hinted_ms)
 }
@@ -63,13 +63,7 @@ fn adding_a_log_removes_an_outage_only_if_that_node_was_running_then() {
                         .any(|(from_ms, to_ms)| from_ms <= end_ms + SLACK_MS && start_ms <= to_ms + SLACK_MS);
                     // A later leader is a fact. Only the lack of one at the end can be disproved.
                     let may_be_disproved = row.leader.is_none() && added_end_ms > start_ms;
-                    // In the JSON layout, the peers of several hashicorp/raft servers cannot be identified. A leader
-                    // that only a follower names then has no row, which the report must admit.
-                    let mut unchecked = more_sections.iter().flat_map(|section| &section.unchecked);
-                    let is_admitted = row.term.is_none()
-                        && row.leader.is_some()
-                        && unchecked.any(|unchecked| unchecked.code == "elections");
-                    if !is_kept && !may_be_disproved && !is_admitted {
+                    if !is_kept && !may_be_disproved {
                         failures.push(format!("{added_name} removes {:?} of {:?}", row.cells, file_names(fewer_files)));
                     }
                 }
@@ -163,6 +157,37 @@ fn a_copy_does_not_change_the_findings_however_it_was_saved() {
             difference(&format!("{form} as {copy_name}"), &expected, try_import(&with_copy, ""))
         };
         copies.iter().flat_map(|copy| [check_copy(copy, name), check_copy(copy, "backup")]).flatten().collect()
+    });
+}
+
+/// A tool that reads a file backwards also reverses the lines that have the same time. One that sorts by time does not.
+#[test]
+fn the_newest_line_may_come_first_whatever_the_order_of_equal_times() {
+    let below_ms = Regex::new(r"(:\d\d\.\d{3})\d+").expect("a regex");
+    let whole_ms = |line: &str| ms_of_day(&below_ms.replace(line, "$1"));
+    check_recordings(|files| {
+        let newest_first = |keeps_ties: bool| -> Files {
+            let reorder = |(name, log): &(String, String)| {
+                let mut lines: Vec<_> = log.lines().filter_map(|line| Some((whole_ms(line)?, line))).collect();
+                if !keeps_ties {
+                    lines.reverse();
+                }
+                lines.sort_by(|(one_ms, _), (other_ms, _)| other_ms.total_cmp(one_ms));
+                (name.clone(), lines.iter().flat_map(|(_, line)| [*line, "\n"]).collect())
+            };
+            files.iter().map(reorder).collect()
+        };
+        let leaders_and_violations = |import: &Import| {
+            let violation_count: usize = report(import).iter().map(|section| section.violations).sum();
+            (rows(import).iter().filter_map(|row| row.term).collect::<Vec<_>>(), violation_count)
+        };
+        let expected = leaders_and_violations(&import(files));
+        let check_order = |keeps_ties: bool| {
+            let actual = try_import(&newest_first(keeps_ties), "").map(|import| leaders_and_violations(&import));
+            (actual.as_ref().ok() != Some(&expected))
+                .then(|| format!("ties kept: {keeps_ties}: {actual:?}, not {expected:?}"))
+        };
+        [false, true].into_iter().filter_map(check_order).collect()
     });
 }
 

@@ -20,7 +20,7 @@ fn at_each_moment(log: &str, step: usize, mut check: impl FnMut(&Replay, Simulat
     }
 }
 
-fn at_end(log: &str) -> Simulation {
+pub fn at_end(log: &str) -> Simulation {
     let mut last = None;
     at_each_moment(log, usize::MAX, |_, simulation| last = Some(simulation));
     last.unwrap()
@@ -159,4 +159,18 @@ fn every_moment_of_an_odd_log_can_be_simulated() {
             });
         }
     }
+}
+
+#[test]
+fn an_entry_that_a_follower_knows_to_be_committed_is_not_called_uncommitted() {
+    let headline = |follower_commit: u32| {
+        let Simulation { session, .. } = at_end(&format!(
+            r#"{{"node":1,"role":"leader","term":3,"commit":0,"log":[1]}}
+            {{"node":2,"role":"follower","term":3,"commit":{follower_commit},"log":[1]}}
+            {{"node":3,"role":"follower","term":3,"commit":0,"log":[1]}}"#
+        ));
+        raftwerk::internal::report::headline(&session).text.plain(&[])
+    };
+    assert!(headline(0).ends_with("is not committed."), "{}", headline(0));
+    assert_eq!(headline(1), "Node 1 is the leader in term 3.");
 }

@@ -4,6 +4,7 @@
 //! nodes and on the last change, so that returning to a position gives the same result.
 
 use super::change::Change;
+use super::durability::committed_end;
 use super::election::{delivers, has_quorum, is_leader_undisturbed, votes_cast};
 use super::entry::divergence_offset;
 use crate::raft::{Entry, Payload, Replica, ReplicaId, ReplicaSet, RoleKind, Rule, RuleChange, Status, Variant, Votes};
@@ -79,7 +80,7 @@ const fn write_of_entry(offset: u64, entry: Entry) -> Option<Write> {
 fn uncommitted_write(sim: &Sim, leader: ReplicaId, last_change: Option<Change>) -> Option<Write> {
     let (status, log) = (sim.status(leader)?, sim.log(leader)?);
     // A new leader does not know yet what earlier leaders committed.
-    let (start, end) = (status.committed.unwrap_or(0).max(sim.committed_log().end_offset()), log.end_offset());
+    let (start, end) = (committed_end(sim), log.end_offset());
     let first_write_from = |from| (from..end).find_map(|offset| write_at(sim, leader, offset));
     let mut write = first_write_from(start)?;
     if log.get(write.offset)?.epoch < status.epoch {

@@ -36,7 +36,7 @@ pub(crate) fn uncommitted_entries(sim: &Sim, id: ReplicaId) -> impl DoubleEndedI
     let (log, known_end) = (sim.log(id), sim.status(id).and_then(|status| status.committed).unwrap_or(0));
     let offsets = log.map_or(0..0, |log| known_end.max(log.start().end_offset)..log.end_offset());
     let entries = offsets.filter_map(move |offset| Some((offset, log?.get(offset)?)));
-    entries.filter(|&(offset, entry)| sim.ever_committed(offset).is_none_or(|other| other.epoch != entry.epoch))
+    entries.filter(|&(offset, entry)| committed_entry(sim, offset).is_none_or(|other| other.epoch != entry.epoch))
 }
 
 pub(super) fn committed_entries(sim: &Sim, offsets: Range<u64>) -> impl Iterator<Item = LogEntry> {

@@ -156,8 +156,8 @@ pub(super) fn explain(
 
 /// Whether a follower is without the leader when the log ends, and no voter's log shows that the leader carried on.
 ///
-/// Only a node that is still heard from can show that. The log of one that has died, like a missing log, says nothing
-/// about the end, so adding it does not change the answer.
+/// This proves no outage. It only chooses between an open row and a hint about that follower. A line shows that its node
+/// carried on up to its own time, so the log of one that has died counts as much as a missing log.
 fn is_abandoned(trace_index: &TraceIndex<'_>, evidence: &ElectionEvidence) -> bool {
     // A quiet follower may have found the leader again.
     let signs_of =
@@ -172,7 +172,8 @@ fn is_abandoned(trace_index: &TraceIndex<'_>, evidence: &ElectionEvidence) -> bo
             || follower.has_restarted && trace_index.followers_log_leaders;
         !is_without_leader && trace_index.is_heard_to_end(node, gave_up_at)
     };
-    evidence.leader.is_some() && !evidence.electorate.voters.iter().chain(evidence.leader).any(supports_leader)
+    let voters = evidence.electorate.voters.without(evidence.removed_nodes);
+    evidence.leader.is_some() && !voters.iter().chain(evidence.leader).any(supports_leader)
 }
 
 /// The first event of a transfer, if it led to this victory.

@@ -47,6 +47,25 @@ impl Cause {
     }
 }
 
+/// How much the lines prove about an outage. Silence proves nothing, because a dead server and a quiet one look alike.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Standing {
+    /// One node logged that it had no leader. That says nothing about the others.
+    OwnView,
+    /// The cluster had no leader: enough voters to block a majority logged that they had none, or had stopped.
+    Established,
+    /// The lines allow two readings: the `leaderless` voters were cut off from a leader, or the `others` were down.
+    /// Either set is empty if the lines name no such voter.
+    Open { leaderless: ReplicaSet, others: ReplicaSet },
+}
+
+impl Standing {
+    /// The open standing of an outage for which no voter can be named as cut off.
+    pub(super) fn open() -> Self {
+        Self::Open { leaderless: ReplicaSet::default(), others: ReplicaSet::default() }
+    }
+}
+
 /// The time between two events, given as indexes into the trace's events.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Interval {
@@ -76,9 +95,8 @@ pub struct Election {
     pub is_after_election: bool,
     /// The leader before this election, if it is known.
     pub previous: Option<ReplicaId>,
-    /// Whether the log ends with no word from `previous`, and no proof that it has lost its majority. It may be dead or
-    /// unreachable, or its log may be incomplete.
-    pub is_previous_unheard: bool,
+    /// `None` if the lines show no time without a leader, as before the first election.
+    pub standing: Option<Standing>,
     pub cause: Cause,
     /// The first line which suggests that the previous leadership ended, such as a follower's timeout.
     pub cause_event: Option<usize>,

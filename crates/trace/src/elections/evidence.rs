@@ -8,7 +8,7 @@
 //! no row, and is called *unlisted*.
 
 use super::election::Cause;
-use super::trace_index::{Electorate, TraceIndex, blocking_size, is_start};
+use super::trace_index::{Electorate, TraceIndex, blocking_size, had_leader, is_start};
 use super::victories::Victory;
 use crate::activity::TIMEOUT_MAX_US;
 use crate::format::Format;
@@ -74,6 +74,8 @@ pub(super) struct ElectionEvidence {
     pub followers: Vec<FollowerEvidence>,
     /// The nodes that became followers, in a system where they then do not log whether they find a leader.
     pub quiet_followers: ReplicaSet,
+    /// The nodes that a leader has taken out of the configuration. They have no part in the cluster's outages.
+    pub removed_nodes: ReplicaSet,
     /// The first line in which the leader steps down.
     pub step_down: Option<(usize, Cause)>,
     /// The leader's last line before it restarted, if it was still in office.
@@ -119,9 +121,6 @@ struct Peers {
     connected_peers: ReplicaSet,
     /// The votes that it counted in its latest campaign.
     tally: u32,
-    /// After a failed pre-vote, a Kafka node follows its last leader again, even if that is down. These are its signs
-    /// from before, which are restored if a request to that leader promptly fails.
-    signs_before_return: Option<FollowerEvidence>,
 }
 
 impl Peers {
@@ -142,12 +141,13 @@ pub(super) struct EvidenceCollector<'a> {
     predecessor: Option<ReplicaId>,
     /// The last logged quorum size, or any higher tally since then: a candidate stops counting when it has a majority.
     quorum_size: u32,
+    removed_nodes: ReplicaSet,
 }
 
 impl<'a> EvidenceCollector<'a> {
     pub(super) fn new(trace_index: &'a TraceIndex<'a>) -> Self {
         let peers = vec![Peers::default(); trace_index.nodes.len() as usize];
-        Self { trace_index, peers, predecessor: None, quorum_size: 0 }
+        Self { trace_index, peers, predecessor: None, quorum_size: 0, removed_nodes: ReplicaSet::default() }
     }
 
     /// Reads the events from one victory to the next, or from the start or to the end of the log.
@@ -169,7 +169,12 @@ impl<'a> EvidenceCollector<'a> {
             self.track_peers(event);
             self.track_quorum(event);
             self.track_leader(&mut evidence, position, next_victory);
+            self.track_removals(&evidence, event);
             self.apply_event(&mut evidence, position);
+        }
+        evidence.removed_nodes = self.removed_nodes;
+        if next_victory.is_none() {
+            self.removed_nodes.iter().for_each(|node| evidence.followers[node.index()] = FollowerEvidence::default());
         }
         let new_electorate = self.electorate(next_victory);
         // The membership may have changed in this period, so the larger number of voters is required.
@@ -186,7 +191,6 @@ impl<'a> EvidenceCollector<'a> {
         if next_victory.is_some_and(|victory| self.steps_down_after(&evidence, victory)) {
             evidence.step_down = None;
         }
-        self.peers.iter_mut().for_each(|peers| peers.signs_before_return = None);
         self.predecessor = evidence.leader;
         evidence
     }
@@ -262,6 +266,19 @@ impl<'a> EvidenceCollector<'a> {
             && state_events.any(|event| event.now.leader == Some(victory.leader))
     }
 
+    /// A node counts as removed from when the leader lists the voters without it until it has a leader again.
+    fn track_removals(&mut self, evidence: &ElectionEvidence, event: &Event) {
+        let is_leader =
+            evidence.leader == Some(event.node) && evidence.step_down.is_none() && event.what == EventKind::State;
+        match event.now.voters {
+            Some(voters) if is_leader && !voters.is_empty() => {
+                self.removed_nodes = self.trace_index.nodes.without(voters)
+            }
+            _ if had_leader(event) || event.now.role == Some(RoleKind::Leader) => self.removed_nodes.remove(event.node),
+            _ => {}
+        }
+    }
+
     fn track_quorum(&mut self, event: &Event) {
         self.quorum_size = match event.what {
             EventKind::Note(Note::QuorumSize(votes)) => votes,
@@ -274,7 +291,7 @@ impl<'a> EvidenceCollector<'a> {
         let peers = &mut self.peers[event.node.index()];
         peers.voters = event.now.voters.filter(|voters| !voters.is_empty()).unwrap_or(peers.voters);
         match event.what {
-            EventKind::Note(Note::Unreachable(peer) | Note::RequestFailed(peer)) => {
+            EventKind::Note(Note::Unreachable(peer) | Note::RequestFailed(peer, _)) => {
                 peers.unreachable_peers.insert(peer);
                 peers.connected_peers.remove(peer);
             }
@@ -290,6 +307,7 @@ impl<'a> EvidenceCollector<'a> {
             EventKind::Start | EventKind::Note(Note::Gap | Note::Timeout { leader: Some(_) }) => {
                 (peers.unreachable_peers, peers.connected_peers, peers.tally) = Default::default();
             }
+            EventKind::Note(Note::Returns { .. }) => {}
             // Only etcd logs that a peer is reachable again.
             _ if self.trace_index.format != Format::Etcd
                 && matches!(event.now.role, Some(RoleKind::Follower | RoleKind::Leader)) =>
@@ -433,7 +451,7 @@ impl<'a> EvidenceCollector<'a> {
     }
 
     /// Adds one event to the evidence.
-    fn apply_event(&mut self, evidence: &mut ElectionEvidence, position: usize) {
+    fn apply_event(&self, evidence: &mut ElectionEvidence, position: usize) {
         let trace_index = self.trace_index;
         let event = &trace_index.events[position];
         let Event { node, what: event_kind, now: state, .. } = event;
@@ -555,11 +573,11 @@ impl<'a> EvidenceCollector<'a> {
     }
 
     /// Records whether a follower loses the leader, gives up on it, returns to it or restarts.
-    fn read_follower(&mut self, evidence: &mut ElectionEvidence, position: usize) {
+    fn read_follower(&self, evidence: &mut ElectionEvidence, position: usize) {
         let trace_index = self.trace_index;
         let event = &trace_index.events[position];
         let (Event { node, what: event_kind, now: state, .. }, term) = (event, evidence.term());
-        let (follower, peers) = (&mut evidence.followers[node.index()], &mut self.peers[node.index()]);
+        let (follower, peers) = (&mut evidence.followers[node.index()], &self.peers[node.index()]);
         let is_leader = |peer: ReplicaId| evidence.leader == Some(peer);
         let is_later_term = state.term.is_none() || state.term > term;
 
@@ -581,14 +599,6 @@ impl<'a> EvidenceCollector<'a> {
             EventKind::Note(Note::Reachable(peer)) if is_leader(peer) && follower.gave_up_at.is_none() => {
                 // A new connection revokes the sign, unless the leader has stepped down meanwhile.
                 follower.disconnected_at = follower.disconnected_at.filter(|_| evidence.step_down.is_some());
-                false
-            }
-            EventKind::Note(Note::RequestFailed(peer)) if is_leader(peer) => {
-                // The leader to which it has just returned is still down, so its earlier signs count again.
-                let fails_promptly = follower
-                    .last_event
-                    .is_some_and(|last_position| trace_index.is_same_incident(last_position, position));
-                *follower = peers.signs_before_return.take().filter(|_| fails_promptly).unwrap_or(*follower);
                 false
             }
             EventKind::Stop | EventKind::Note(Note::ShuttingDown) => {
@@ -623,11 +633,7 @@ impl<'a> EvidenceCollector<'a> {
             follower.candidacies +=
                 u32::from(trace_index.format == Format::Kafka && state.role == Some(RoleKind::Candidate));
         } else if state.leader.is_some_and(is_leader) && (state.term.is_none() || state.term == term) {
-            // After a failed pre-vote, a Kafka node returns to its last leader, even to one that is down.
-            peers.signs_before_return =
-                Some(*follower).filter(|signs| trace_index.format == Format::Kafka && signs.gave_up_at.is_some());
-            *follower = FollowerEvidence::default();
-            evidence.missing_quorum = evidence.missing_quorum.filter(|_| peers.signs_before_return.is_some());
+            (*follower, evidence.missing_quorum) = (FollowerEvidence::default(), None);
         }
         if is_start(event) {
             follower.has_restarted |= follower.first_sign().is_none() && state.leader.is_none();
@@ -638,8 +644,10 @@ impl<'a> EvidenceCollector<'a> {
                 .or(Some(position));
         }
         // Once its elections keep failing, the peers that it cannot reach may be the reason.
-        let is_failure =
-            matches!(event_kind, EventKind::Note(Note::Timeout { .. } | Note::RequestFailed(_) | Note::ProbeFailed(_)));
+        let is_failure = matches!(
+            event_kind,
+            EventKind::Note(Note::Timeout { .. } | Note::RequestFailed(..) | Note::ProbeFailed(_))
+        );
         if (follower.rounds() > 1 || follower.candidacies > 0) && (is_failure || gives_up && follower.candidacies > 0) {
             evidence.missing_quorum = peers.missing_quorum(trace_index).or(evidence.missing_quorum);
         } else if is_failure && follower.timeouts > 0 && trace_index.format == Format::Kafka {

@@ -1,7 +1,7 @@
 //! Finds the elections of a trace that has messages but no roles. A leader is identified by its first request in a
 //! term. Each [`Election`] is a row of the [election table](super).
 
-use super::election::{Cause, Election, Interval};
+use super::election::{Cause, Election, Interval, Standing};
 use super::leadership_end;
 use crate::calls::{CallStage, Calls, stage_and_message};
 use crate::format::Format;
@@ -59,7 +59,7 @@ const fn blank_election(event_index: usize) -> Election {
         event: event_index,
         is_after_election: false,
         previous: None,
-        is_previous_unheard: false,
+        standing: None,
         cause: Cause::Unknown,
         cause_event: None,
         detection_event: None,
@@ -113,6 +113,7 @@ fn election_row(
         cause: first_cause.map_or(Cause::Unknown, |(_, cause)| cause),
         cause_event: first_cause.map(|(position, _)| position),
         detection_event: first_campaign_start,
+        standing: shortest_outage.map(|_| Standing::Established),
         shortest: shortest_outage.map(|(from, to)| Interval { from, to }),
         longest: Some(Interval { from, to: event_index }),
         ..election
@@ -146,6 +147,7 @@ fn leaderless_end_row(trace: &Trace, calls: &Calls, latest_election: Option<&Ele
         cause,
         cause_event: Some(from),
         detection_event: next_campaign_from(from),
+        standing: Some(Standing::Established),
         shortest: (from < last_position).then_some(Interval { from, to: last_position }),
         ..blank_election(last_position)
     })

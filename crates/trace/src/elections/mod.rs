@@ -10,6 +10,7 @@
 //!
 //! Both examine the events between two `victories`, and ask `trace_index` which nodes' logs cover them. A trace without
 //! roles is read by `messages` and `leadership_end` instead. `waiting` adds a last row if no node starts an election.
+//! Each row has a [`Standing`]. A node's time without a leader that no row covers is a hint, which `searches` finds.
 //!
 //! # Terms
 //!
@@ -24,6 +25,7 @@ mod evidence;
 mod leadership_end;
 mod messages;
 mod outage;
+mod searches;
 mod trace_index;
 mod victories;
 mod waiting;
@@ -32,10 +34,12 @@ use crate::calls::Calls;
 use crate::import::Trace;
 use crate::line::{EventKind, Note};
 use cause::Explanation;
-pub use election::{Cause, Election, Interval};
+pub use election::{Cause, Election, Interval, Standing};
 use evidence::{ElectionEvidence, EvidenceCollector};
 use outage::Outage;
+pub(crate) use searches::search_hints;
 use trace_index::TraceIndex;
+pub(crate) use trace_index::is_campaigning;
 use victories::{Victory, victories};
 
 /// Builds the row for a victory, or for the end of a log without a leader if `victory` is `None`.
@@ -51,27 +55,29 @@ fn election_row(
     let proven_outage = outage.shortest();
     // The part of the outage that the log proves may begin before the first sign.
     let cause_event = explanation.first_sign.into_iter().chain(proven_outage.map(|interval| interval.from)).min();
-    let is_unheard = |(leader, detection)| !trace_index.is_heard_to_end(leader, detection);
-    let is_previous_unheard = victory.is_none()
-        && proven_outage.is_none()
-        && matches!(explanation.cause, Cause::Timeout | Cause::Unreachable | Cause::Unknown)
-        && evidence.step_down.is_none()
-        && evidence.leader.zip(explanation.detection).is_some_and(is_unheard);
+    let (on_one_node, since_step_down) = (outage.longest_on_one_node(), outage.since_step_down());
+    let standing = match (proven_outage, victory) {
+        (Some(_), _) => Some(Standing::Established),
+        (None, None) => Some(outage.open_standing()),
+        _ if on_one_node.is_some() => Some(Standing::OwnView),
+        // A step-down ends only that node's leadership.
+        _ => since_step_down.map(|_| Standing::open()),
+    };
     let election = Election {
         leader: victory.map(|victory| victory.leader),
         term: victory.and_then(|victory| victory.term),
         event: explanation.event,
         is_after_election: victory.is_some_and(|victory| !victory.is_exact),
         previous: evidence.leader,
-        is_previous_unheard,
+        standing,
         cause: explanation.cause,
         cause_event,
         detection_event: explanation.detection,
         missing_quorum: explanation.missing_quorum,
         shortest: proven_outage,
         longest: outage.longest(),
-        on_one_node: outage.longest_on_one_node(),
-        since_step_down: outage.since_step_down(),
+        on_one_node,
+        since_step_down,
         may_follow_unlisted: outage.may_follow_unlisted(),
         unknown_from: if may_have_successor { evidence.opening_step_down() } else { None },
         is_cause_event_stale: cause_event.is_some_and(|sign| outage.is_stale_sign(sign)),
@@ -117,11 +123,10 @@ pub(crate) fn elections(trace: &Trace, calls: &Calls) -> Vec<Election> {
         let explanation = cause::explain(&trace_index, &evidence, victory);
         let election =
             explanation.map(|explanation| election_row(&trace_index, &evidence, &explanation, victory)).or_else(|| {
-                let (explanation, wait_interval) = waiting::explain(trace, &trace_index, &evidence)?;
-                Some(Election {
-                    on_one_node: Some(wait_interval),
-                    ..election_row(&trace_index, &evidence, &explanation, None)
-                })
+                let (explanation, wait_interval, standing) = waiting::explain(trace, &trace_index, &evidence)?;
+                let row = election_row(&trace_index, &evidence, &explanation, None);
+                let standing = if row.shortest.is_some() { Standing::Established } else { standing };
+                Some(Election { on_one_node: Some(wait_interval), standing: Some(standing), ..row })
             });
         // The previous row's leader normally stays in office until this row's cause. Otherwise, its row records the
         // event from which it is unknown who led.

@@ -14,9 +14,9 @@
 //! leader is one whose election is not in the log.
 
 use super::cause::Explanation;
-use super::election::{Cause, Interval};
+use super::election::{Cause, Interval, Standing};
 use super::evidence::{ElectionEvidence, step_down_cause};
-use super::trace_index::{TraceIndex, is_start};
+use super::trace_index::{TraceIndex, had_leader, is_campaigning, is_start};
 use super::victories::Victory;
 use crate::activity::TIMEOUT_MAX_US;
 use crate::format::Format;
@@ -40,6 +40,8 @@ struct LeaderAbsence {
     failed_to_reach_leader: bool,
     /// The term of its first campaign since it had a leader.
     first_campaign_term: Option<u32>,
+    /// Whether it has logged a shutdown, and no start since.
+    has_stopped: bool,
     last_event: usize,
 }
 
@@ -48,9 +50,9 @@ impl LeaderAbsence {
     fn apply_event(&mut self, trace_index: &TraceIndex<'_>, evidence: &ElectionEvidence, position: usize) {
         let event = &trace_index.events[position];
         let Event { what: event_kind, now: state, .. } = event;
-        let is_campaigning = matches!(state.role, Some(RoleKind::Prospective | RoleKind::Candidate));
-        let had_leader = state.leader.is_some() && !is_campaigning
-            || matches!(event_kind, EventKind::Note(Note::Follows | Note::Timeout { leader: Some(_) }));
+        let has_stopped = matches!(event_kind, EventKind::Stop | EventKind::Note(Note::ShuttingDown))
+            || self.has_stopped && !is_start(event) && !matches!(event_kind, EventKind::Note(Note::Timeout { .. }));
+        let (is_campaigning, had_leader) = (is_campaigning(state.role), had_leader(event));
         // Missing lines (a `Gap`) may hide a return to the old leader, unless the node already has a later term.
         if had_leader || *event_kind == EventKind::Note(Note::Gap) && !self.has_later_term {
             *self = Self::default();
@@ -67,7 +69,9 @@ impl LeaderAbsence {
             {
                 *self = if self.has_later_term { *self } else { Self::default() };
             }
-            EventKind::Note(Note::RequestFailed(peer)) => self.failed_to_reach_leader |= evidence.leader == Some(peer),
+            EventKind::Note(Note::RequestFailed(peer, _)) => {
+                self.failed_to_reach_leader |= evidence.leader == Some(peer)
+            }
             EventKind::Note(Note::Timeout { .. }) => {
                 self.record_lost_leader(position);
                 self.record_leaderless(position);
@@ -102,7 +106,7 @@ impl LeaderAbsence {
             let has_returned = self.may_have_returned(trace_index, evidence, event.node, position);
             (self.left_at, self.has_later_term) = (self.left_at.filter(|_| !has_returned).or(Some(position)), true);
         }
-        self.last_event = position;
+        (self.has_stopped, self.last_event) = (has_stopped, position);
     }
 
     /// Ends the current search at the event `to`, and merges it with the previous search if it continues that.
@@ -175,7 +179,19 @@ impl<'a> Outage<'a> {
     }
 
     fn voters(&self) -> impl Iterator<Item = (ReplicaId, &LeaderAbsence)> {
-        self.evidence.electorate.voters.iter().map(|node| (node, &self.absences[node.index()]))
+        let voters = self.evidence.electorate.voters.without(self.evidence.removed_nodes);
+        voters.iter().map(|node| (node, &self.absences[node.index()]))
+    }
+
+    /// The two readings of a log that ends without proof of an outage.
+    pub(super) fn open_standing(&self) -> Standing {
+        let running_voters = || self.voters().filter(|(_, absence)| !absence.has_stopped);
+        let searching_voters = running_voters().filter(|(_, absence)| absence.searching_since.is_some());
+        let leaderless = searching_voters.map(|(node, _)| node).collect();
+        Standing::Open {
+            leaderless,
+            others: running_voters().map(|(node, _)| node).collect::<ReplicaSet>().without(leaderless),
+        }
     }
 
     /// Whether the winner's term directly follows the old leader's, so that no other leader can have come between.
@@ -277,15 +293,17 @@ impl<'a> Outage<'a> {
         (is_logged_promptly && victory.term.is_some()).then_some(term_started_at)
     }
 
-    /// For a log that ends without a leader: an interval in which enough voters to block a majority had none. It is the
-    /// overlap of the searches of those voters whose logs end last.
+    /// For a log that ends without a leader: an interval in which enough voters to block a majority had none, or had
+    /// stopped. It is the overlap of those periods that end last.
     fn shortest_at_end(&self) -> Option<Interval> {
-        let mut searches: Vec<_> =
-            self.voters().filter_map(|(_, absence)| Some((absence.last_event, absence.searching_since?))).collect();
-        searches.sort();
-        let latest_searches = &searches[searches.len().checked_sub(self.evidence.electorate.blocking_size)?..];
-        let (from, (to, _)) =
-            (latest_searches.iter().map(|&(_, search_start)| search_start).max()?, latest_searches[0]);
+        let period = |(_, absence): (ReplicaId, &LeaderAbsence)| {
+            let from = absence.searching_since.or(absence.has_stopped.then_some(absence.last_event))?;
+            Some(Interval { from, to: if absence.has_stopped { self.explanation.event } else { absence.last_event } })
+        };
+        let mut periods: Vec<_> = self.voters().filter_map(period).collect();
+        periods.sort_by_key(|period| period.to);
+        let latest_periods = &periods[periods.len().checked_sub(self.evidence.electorate.blocking_size)?..];
+        let (from, to) = (latest_periods.iter().map(|period| period.from).max()?, latest_periods[0].to);
         (from < to).then_some(Interval { from, to })
     }
 
@@ -324,7 +342,8 @@ impl<'a> Outage<'a> {
 
     /// The event in which a follower lost a leader that logged nothing more until it restarted.
     ///
-    /// A running leader of etcd or hashicorp/raft would have logged the loss too. Kafka's leader does not.
+    /// A running leader of hashicorp/raft would have logged the loss too, and one of etcd a lost connection. Kafka's
+    /// leader does not.
     fn crash_noticed_at(&self) -> Option<usize> {
         let trace_index = self.trace_index;
         let paused_at = self.evidence.last_before_restart.filter(|_| trace_index.format != Format::Kafka)?;
@@ -333,6 +352,8 @@ impl<'a> Outage<'a> {
             paused_at < lost_at
                 && trace_index.elapsed_us(paused_at, lost_at) / 1000 < ms
                 && trace_index.covers(node, paused_at, lost_at)
+                && (trace_index.format != Format::Etcd
+                    || matches!(trace_index.events[lost_at].what, EventKind::Note(Note::Unreachable(_))))
         };
         let has_restarted = |node: ReplicaId| self.evidence.followers[node.index()].started_at.is_some();
         self.voters()
@@ -385,7 +406,13 @@ impl<'a> Outage<'a> {
             let is_contact = is_contact && (is_majority || position == old_victory.event);
             let is_victory =
                 position == old_victory.event && *node == old_victory.leader && state.role == Some(RoleKind::Leader);
-            let is_followed = is_contact && state.leader == Some(old_victory.leader);
+            // When a partition heals, heartbeats arrive that the leader sent before it stepped down.
+            let has_timed_out = || {
+                let mut earlier_events =
+                    trace_index.events_from(*node, old_victory.event).take_while(|&(at, _)| at < position);
+                earlier_events.any(|(_, event)| matches!(event.what, EventKind::Note(Note::Timeout { .. })))
+            };
+            let is_followed = is_contact && state.leader == Some(old_victory.leader) && !has_timed_out();
             evidence.last_before_restart == Some(position) || is_same_term && (is_victory || is_followed)
         };
         (old_victory.event..end).rev().find(shows_leader)
@@ -416,6 +443,7 @@ impl<'a> Outage<'a> {
         (0..)
             .map(ReplicaId)
             .zip(&self.absences)
+            .filter(|&(node, _)| self.victory.is_some() || !self.evidence.removed_nodes.contains(node))
             .filter_map(interval)
             .max_by_key(|interval| interval.length_us(self.trace_index.events))
     }

@@ -5,7 +5,7 @@ use crate::format::Format;
 use crate::import::Trace;
 use crate::line::{Event, EventKind, Note};
 use crate::silence::Silences;
-use raftwerk_engine::raft::{ReplicaId, ReplicaSet};
+use raftwerk_engine::raft::{ReplicaId, ReplicaSet, RoleKind};
 
 /// Events that are further apart than this belong to different incidents.
 pub(super) const INCIDENT_GAP_US: u64 = 10_000_000;
@@ -39,6 +39,16 @@ pub(super) const fn is_start(event: &Event) -> bool {
         event.what,
         EventKind::Start | EventKind::Note(Note::Initializing | Note::NewServer | Note::ForcedNewCluster)
     )
+}
+
+pub(crate) const fn is_campaigning(role: Option<RoleKind>) -> bool {
+    matches!(role, Some(RoleKind::Prospective | RoleKind::Candidate))
+}
+
+/// Whether the line shows that its node has a leader, or had one until then.
+pub(super) const fn had_leader(event: &Event) -> bool {
+    event.now.leader.is_some() && !is_campaigning(event.now.role)
+        || matches!(event.what, EventKind::Note(Note::Follows | Note::Timeout { leader: Some(_) }))
 }
 
 /// A trace with lookups by node. Each `usize` is an index into `events`.

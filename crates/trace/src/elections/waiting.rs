@@ -2,7 +2,7 @@
 //! is the last row of the [election table](super).
 
 use super::cause::Explanation;
-use super::election::{Cause, Interval};
+use super::election::{Cause, Interval, Standing};
 use super::evidence::ElectionEvidence;
 use super::trace_index::TraceIndex;
 use crate::activity::{Activity, activities};
@@ -11,15 +11,18 @@ use crate::import::Trace;
 use crate::line::{EventKind, Note};
 use raftwerk_engine::raft::{ReplicaId, ReplicaSet};
 
-/// Returns the explanation, and the leaderless period of the server that began to wait first. `evidence` covers the end
-/// of the log. The result is `None` if the cluster may have a leader.
+/// Returns the explanation, the leaderless period of the server that began to wait first, and the standing.
+/// `evidence` covers the end of the log. The result is `None` if the cluster may have a leader.
 pub(super) fn explain(
     trace: &Trace,
     trace_index: &TraceIndex<'_>,
     evidence: &ElectionEvidence,
-) -> Option<(Explanation, Interval)> {
+) -> Option<(Explanation, Interval, Standing)> {
     let node_activities = trace.format.is_known_system().then(|| activities(trace, &Calls::default()))?;
-    let nodes_with_lines = || (0..).map(ReplicaId).zip(&node_activities).filter(|(_, activity)| activity.has_lines);
+    let nodes_with_lines = || {
+        let nodes = (0..).map(ReplicaId).zip(&node_activities);
+        nodes.filter(|&(node, activity)| activity.has_lines && !evidence.removed_nodes.contains(node))
+    };
     // A node's repeated reports that it has no leader. A single report is normal in any election or start.
     let leaderless_reports = |activity: &Activity| {
         activity.leaderless.filter(|repetitions| repetitions.count > 1 && repetitions.events[0] >= evidence.start)
@@ -30,7 +33,7 @@ pub(super) fn explain(
         .collect();
     let [first_report, last_report] =
         nodes_with_lines().filter_map(|(_, activity)| Some(leaderless_reports(activity)?.events)).min()?;
-    // There is no leader if all servers that are still heard from wait, or so many voters that the others are no
+    // There may be no leader if all servers that are still heard from wait, or so many voters that the others are no
     // majority.
     let are_all_waiting = nodes_with_lines().all(|(node, activity)| {
         waiting_nodes.contains(node) || activity.stopped.is_some() || !trace_index.is_heard_to_end(node, first_report)
@@ -57,5 +60,10 @@ pub(super) fn explain(
         detection: Some(first_report),
         missing_quorum: None,
     };
-    Some((explanation, Interval { from: first_report, to: last_report }))
+    let periods = || waiting_nodes.iter().filter_map(|node| Some(node_activities[node.index()].leaderless?.events));
+    let wait_together = periods().map(|[first, _]| first).max() < periods().map(|[_, last]| last).min();
+    // A quiet follower may have found a leader between its reports.
+    let is_proven = blocks_majority && wait_together && trace_index.followers_log_leaders;
+    let standing = if is_proven { Standing::Established } else { Standing::open() };
+    Some((explanation, Interval { from: first_report, to: last_report }, standing))
 }

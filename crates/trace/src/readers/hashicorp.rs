@@ -66,7 +66,7 @@ const STATEMENTS: &[Statement] = &[
         line_match.event_line(EventKind::Send(line_match.vote_response(candidate, is_pre_vote, is_granted)))
     }),
     (r"[Ff]ailed to make [Rr]equestVote RPC", |line_match| {
-        line_match.note_line(Note::RequestFailed(peer_address(line_match)?))
+        line_match.note_line(Note::RequestFailed(peer_address(line_match)?, line_match.field("term")))
     }),
     (r"peer (?:\{[^}]*\} )?has newer term, stopping replication", |line_match| {
         line_match.note_line(Note::NewerTerm(Some(peer_address(line_match)?)))
@@ -96,6 +96,9 @@ const STATEMENTS: &[Statement] = &[
         line_match.note_line(Note::ForcedNewCluster)
     }),
     (r#"[Ii]nitial configuration(?:: index=| \(index=|",)"#, parse_initial_configuration),
+    (r"updating configuration.*servers", |line_match| {
+        Some(ParsedLine { voters: Some(voters(line_match.line)), ..line_match.state_line() })
+    }),
     (
         r#"agent: Caught:? signal|"@message":"Caught(?: signal|")|Vault shutdown triggered|==> Caught signal"#,
         |line_match| {
@@ -165,11 +168,15 @@ fn parse_pre_vote_result(line_match: &StatementMatch<'_>) -> Option<ParsedLine> 
     Some(ParsedLine { quorum: line_match.field("votesNeeded"), ..line_match.note_line(tally_note)? })
 }
 
+/// The addresses of the voters in a configuration.
+fn voters(line: &str) -> Vec<String> {
+    static VOTER: LazyRegex = LazyRegex::new(r"Suffrage:Voter ID:\S+ Address:([^\s}]+)\}");
+    VOTER.captures_iter(line).map(|captures| captures[1].to_owned()).collect()
+}
+
 /// Parses the "initial configuration" that a starting server logs. Index 0 means that it has no data.
 fn parse_initial_configuration(line_match: &StatementMatch<'_>) -> Option<ParsedLine> {
-    static VOTER: LazyRegex = LazyRegex::new(r"Suffrage:Voter ID:\S+ Address:([^\s}]+)\}");
-    let voters = VOTER.captures_iter(line_match.line).map(|captures| captures[1].to_owned()).collect();
     let event_kind =
         if line_match.field::<u64>("index")? == 0 { EventKind::Note(Note::NewServer) } else { EventKind::Start };
-    Some(ParsedLine { event_kind, voters: Some(voters), ..line_match.state_line() })
+    Some(ParsedLine { event_kind, voters: Some(voters(line_match.line)), ..line_match.state_line() })
 }

@@ -28,13 +28,13 @@ const STATEMENTS: &[Statement] = &[
         line_match.note_line(Note::NoLeader)
     }),
     (r"Connection to node #peer# \(.*\) could not be established", |line_match| {
-        line_match.note_line(Note::RequestFailed(line_match.parse_capture("peer")?))
+        line_match.note_line(Note::RequestFailed(line_match.parse_capture("peer")?, None))
     }),
     (r"Error connecting to node \S+ \(id: #peer# ", |line_match| {
-        line_match.note_line(Note::RequestFailed(line_match.parse_capture("peer")?))
+        line_match.note_line(Note::RequestFailed(line_match.parse_capture("peer")?, None))
     }),
     (r"Disconnecting from node #peer# due to socket connection setup timeout", |line_match| {
-        line_match.note_line(Note::RequestFailed(line_match.parse_capture("peer")?))
+        line_match.note_line(Note::RequestFailed(line_match.parse_capture("peer")?, None))
     }),
     (r"Did not receive fetch request from the majority", |line_match| line_match.note_line(Note::QuorumLost)),
     (r"Beginning graceful shutdown", |line_match| line_match.note_line(Note::ShuttingDown)),
@@ -86,6 +86,7 @@ fn parse_voters(state: &str) -> Option<Vec<String>> {
 /// just started comes `from null`.
 fn parse_transition(line_match: &StatementMatch<'_>) -> Option<ParsedLine> {
     static EPOCH: LazyRegex = LazyRegex::new(r"\bepoch=(\d+)[,)]");
+    static FETCH_TIMEOUT: LazyRegex = LazyRegex::new(r"\bfetchTimeoutMs=(\d{1,9})");
     static VOTE: LazyRegex = LazyRegex::new(r"\bvoted(?:Id|Key=(?:Optional\[)?ReplicaKey\(id)=(\d+)[,)]");
     static LEADER: LazyRegex = LazyRegex::new(r"\bleader(?:Id)?=(?:OptionalInt\[)?(\d+)[,)\]]");
     static COMMIT: LazyRegex = LazyRegex::new(r"highWatermark=Optional\[LogOffsetMetadata\(offset=(\d+),");
@@ -107,6 +108,11 @@ fn parse_transition(line_match: &StatementMatch<'_>) -> Option<ParsedLine> {
         event_kind: match role {
             _ if previous_state.starts_with("null") => EventKind::Start,
             RoleKind::Resigned | RoleKind::Unattached if has_led => EventKind::Note(Note::SteppedDown),
+            RoleKind::Follower if previous_state.starts_with("Prospective") => {
+                let fetch_timeout_ms = FETCH_TIMEOUT.first_group(state).and_then(|ms| ms.parse().ok());
+                fetch_timeout_ms
+                    .map_or(EventKind::State, |fetch_timeout_ms| EventKind::Note(Note::Returns { fetch_timeout_ms }))
+            }
             _ => EventKind::State,
         },
         role: Some(role),

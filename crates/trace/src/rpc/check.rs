@@ -11,6 +11,7 @@ use super::log::{AppendSlice, Conflict};
 use super::node::ObservedNode;
 use super::observer::Observer;
 use super::term_upper_bound::TermUpperBound;
+use crate::assumed_voters::AssumedVoters;
 use crate::calls::{CallStage, Calls, stage_and_message};
 use crate::detail::{Detail, Entry};
 use crate::line::{Event, Kind, Message};
@@ -60,6 +61,7 @@ struct Checker<'a> {
     events: &'a [Event],
     calls: &'a Calls,
     observer: Observer,
+    assumed_voters: AssumedVoters,
     /// The index of the event that is being checked.
     position: usize,
     /// The first leader of each term, and the first candidate of each voter and term, with their events.
@@ -96,6 +98,7 @@ pub(crate) fn check(
         events,
         calls,
         observer: Observer::new(node_count, events, calls),
+        assumed_voters: AssumedVoters::new(node_count, events),
         position: 0,
         leaders: BTreeMap::new(),
         votes: BTreeMap::new(),
@@ -111,8 +114,9 @@ pub(crate) fn check(
         reported_violations: BTreeSet::new(),
         on_violation,
     };
-    for position in 0..events.len() {
+    for (position, event) in events.iter().enumerate() {
         checker.position = position;
+        checker.assumed_voters.observe(event);
         checker.check_event();
         if !calls.is_empty() {
             checker.observer.observe(events, calls, position);
@@ -486,7 +490,7 @@ impl Checker<'_> {
     }
 
     fn majority(&self) -> u32 {
-        u32::try_from(self.observer.nodes.len() / 2 + 1).unwrap_or(u32::MAX)
+        self.assumed_voters.nodes.len() / 2 + 1
     }
 
     /// Checks that the followers' acknowledgements justify the request's `leaderCommit` (§5.3, §5.4.2).

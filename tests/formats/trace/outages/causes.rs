@@ -232,7 +232,7 @@ fn a_forced_new_cluster_is_named() {
 #[test]
 fn kafka_names_the_voters_that_it_cannot_reach() {
     let log = log("kafka-no-quorum.log");
-    assert!(last_row(&log).cause_text.ends_with("no quorum without node 2, node 3"));
+    assert!(last_row(&log).cause_text.ends_with("no contact with node 2, node 3"));
     let one_down: String = log.split_inclusive('\n').filter(|line| !line.contains("node 3")).collect();
     assert_ne!(last_row(&one_down).cause, "no_quorum");
     // After each failed pre-vote, the node returns to the leader that it remembers.
@@ -301,7 +301,7 @@ fn a_kafka_3_candidate_that_reaches_no_voter_has_no_quorum() {
         "05,030] WARN [RaftManager nodeId=1] Error connecting to node c:9093 (id: 3 rack: null)",
     ];
     let row = last_row(&lines.map(|line| format!("[2025-06-02 08:00:{line}\n")).concat());
-    assert!(row.cause == "no_quorum" && row.cause_text.contains("without node 2, node 3;"), "{row:?}");
+    assert!(row.cause == "no_quorum" && row.cause_text.ends_with("no contact with node 2, node 3"), "{row:?}");
 }
 
 #[test]

@@ -5,6 +5,7 @@ pub mod causes;
 mod excerpts;
 mod model;
 mod recorded;
+mod schedules;
 mod truth;
 mod unheard;
 mod wording;

@@ -45,11 +45,16 @@ fn replay_end(import: &Import) -> (bool, bool) {
 }
 
 #[test]
-fn a_leader_whose_log_has_ended_was_not_heard_from() {
+fn a_leader_whose_log_has_ended_leaves_the_outage_open() {
     let import = logs(17, 7);
     let row = last_row(&import);
     assert_eq!((row.leader, row.leaderless_min_ms), (None, None));
-    assert!(row.cause_text.ends_with("; node 1 was not heard from again"), "{}", row.cause_text);
+    assert_eq!((row.standing, row.cells[1].as_str()), (Some("open"), "unknown"));
+    assert_eq!(
+        row.standing_text.expect("a standing"),
+        "Node 3 had no leader for 30.0 s. The logs leave two readings open: \
+         node 3 may have been cut off, or node 1 and node 2 may have been down."
+    );
     assert_eq!(row.cells[3], "unknown (30.0 s on node 3)");
     assert_eq!(replay_end(&import), (false, true));
 }
@@ -64,6 +69,9 @@ fn a_leader_that_keeps_logging_anything_has_only_lost_a_follower() {
     let import = logs(52, 7);
     assert_eq!(last_row(&import).leader.as_deref(), Some("1"));
     assert_eq!(replay_end(&import), (true, false));
+    let hints = report(&import).remove(0).hints;
+    let hints: Vec<_> = hints.iter().map(|hint| (hint.code, hint.standing, hint.text.as_str())).collect();
+    assert_eq!(hints, [("leaderless_node", Some("own_view"), "Node 3 had no leader for 30.0 s.")]);
 }
 
 #[test]
@@ -79,4 +87,34 @@ fn followers_that_name_different_leaders_are_pointed_out_without_a_violation() {
     let remarks: Vec<_> = section.unchecked.iter().filter(|unchecked| unchecked.code == "one_leader").collect();
     assert_eq!((section.violations, remarks.len()), (0, 1));
     assert!(remarks[0].text.starts_with("The logs name different leaders of epoch 7"), "{}", remarks[0].text);
+}
+
+/// Node 3 alone. After each failed pre-vote it returns to node 1 for its fetch timeout, and no request ever fails.
+fn failed_pre_votes(round_count: u32) -> String {
+    let follower = "FollowerState(fetchTimeoutMs=2000, epoch=7, leader=1, voters=[1, 2, 3])";
+    let prospective = "ProspectiveState(epoch=7, leaderId=OptionalInt[1], retries=1)";
+    let line = |second: u32, to: &str, from: &str| {
+        format!("[2025-06-03 14:20:{second:02},000] INFO [RaftManager id=3] Completed transition to {to} from {from}\n")
+    };
+    let timeout = |second: u32| TIMEOUT.replace(":20,", &format!(":{second},"));
+    let round = |index| {
+        timeout(10 + 4 * index)
+            + &line(10 + 4 * index, prospective, follower)
+            + &line(12 + 4 * index, follower, prospective)
+    };
+    line(1, follower, "Unattached(epoch=7)") + &(0..round_count).map(round).collect::<String>()
+}
+
+#[test]
+fn a_return_after_a_failed_pre_vote_is_no_contact_with_the_leader() {
+    let row = last_row(&import(&[("3.log", failed_pre_votes(10))]));
+    assert_eq!((row.standing, row.cells[3].as_str()), (Some("open"), "unknown (38.0 s on node 3)"));
+}
+
+#[test]
+fn a_node_that_stays_a_follower_beyond_its_fetch_timeout_has_found_the_leader() {
+    let later_line = "[2025-06-03 14:20:40,000] INFO Deleted a snapshot (kafka.log)\n";
+    let section = report(&import(&[("3.log", failed_pre_votes(2) + later_line)])).remove(0);
+    assert_eq!(section.elections.last().expect("a row").leader.as_deref(), Some("1"));
+    assert_eq!(section.hints[0].text, "Node 3 had no leader for 6.0 s.");
 }

@@ -46,6 +46,8 @@ pub enum Remark {
     Names(Vec<String>),
     OmittedNodes(Vec<String>),
     LostLeader(String),
+    AssumedOutage,
+    AssumedDown(Vec<String>),
     /// The leader's term in the run. The `&str` is the protocol's word for it.
     OtherTerm(&'static str, u32),
     LostCommit,
@@ -64,6 +66,8 @@ impl Remark {
             }
             Self::OmittedNodes(names) => label!("trace-simulated-omitted", nodes = names.join(", ")),
             Self::LostLeader(name) => label!("trace-simulated-no-leader", node = name.as_str()),
+            Self::AssumedOutage => label!("trace-simulated-assumed-outage"),
+            Self::AssumedDown(names) => label!("trace-simulated-assumed-down", nodes = names.join(", ")),
             Self::OtherTerm(word, term) => label!("trace-simulated-term", word = *word, term = *term),
             Self::LostCommit => label!("trace-simulated-no-commit"),
             Self::Renumbered(index) => label!("trace-simulated-renumbered", index = index.to_string()),
@@ -179,6 +183,11 @@ fn nodes(replay: &Replay, ids: &[ReplicaId], skipped_entries: u64) -> Vec<Node> 
     let mut nodes: Vec<Node> = logs(replay, ids, skipped_entries).into_iter().map(node).collect();
     if let Some(leader_row) = ids.iter().position(|&id| Some(id) == leader(replay)) {
         assume_election(&mut nodes, leader_row);
+        // Most systems log a commit index only at a start. A leader has every entry that any node has committed.
+        if !replay.shows_replication() {
+            let highest_commit = nodes.iter().map(|node| node.commit_index).max().unwrap_or(0);
+            nodes[leader_row].commit_index = highest_commit.min(nodes[leader_row].log.len() as u64);
+        }
     }
     nodes
 }
@@ -255,6 +264,7 @@ fn remarks(replay: &Replay, nodes: &[Node], skipped_entries: u64, session: &Sess
         nodes.iter().zip(1..).all(|(node, number)| replay.trace.names[node.id.index()] == format!("{number}"));
     let omitted_nodes: Vec<_> =
         joined_nodes(replay).map(|(id, _)| id).filter(|&id| nodes.iter().all(|node| node.id != id)).map(name).collect();
+    let silent_nodes: Vec<_> = nodes.iter().map(|node| node.id).filter(|&id| replay.is_silent(id)).map(name).collect();
     let leader_remark = replay.leadership().and_then(|election| {
         let leader = election.leader?;
         let row = nodes.iter().position(|node| node.id == leader);
@@ -276,6 +286,8 @@ fn remarks(replay: &Replay, nodes: &[Node], skipped_entries: u64, session: &Sess
         (!is_numbered_alike).then(|| Remark::Names(nodes.iter().map(|node| name(node.id)).collect())),
         (!omitted_nodes.is_empty()).then_some(Remark::OmittedNodes(omitted_nodes)),
         leader_remark,
+        replay.assumes_outage().then_some(Remark::AssumedOutage),
+        (!silent_nodes.is_empty()).then_some(Remark::AssumedDown(silent_nodes)),
         has_lost_commit.then_some(Remark::LostCommit),
         (skipped_entries > 0).then_some(Remark::Renumbered(skipped_entries + 1)),
         nodes.iter().any(is_assumed).then_some(Remark::AssumedLogs),

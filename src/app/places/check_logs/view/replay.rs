@@ -10,11 +10,12 @@ use crate::app::stage::cluster::view::scene::{Node, Scene};
 use crate::app::stage::timeline::view::leader_timeline::{Campaign, LeaderPeriod, LeaderTimeline};
 use crate::raft::{ReplicaId, ReplicaSet, RoleKind, Rpc, Traffic};
 use crate::report::logs::names::{node_name, plain, response_outcome, trace_family, trace_terminology};
+use crate::report::logs::standing::listed_names;
 use crate::report::narration::summary::Narration;
 use crate::report::rpc::MessageName;
 use crate::report::wording::language;
 use crate::text::{Phrases, Terminology, log_event};
-use crate::trace::{Format, InferredNode, Kind, Message, MessageInFlight, Replay, Trace};
+use crate::trace::{Format, InferredNode, Kind, Message, MessageInFlight, Replay, Standing, Trace};
 use crate::{label, tr};
 use std::rc::Rc;
 
@@ -231,6 +232,12 @@ pub fn narration(replay: &Replay) -> Narration {
             tr!(for phrases, "headline-leads", leader, term = phrases.term(epoch)).capital()
         }
         Some((leader, None)) => tr!("trace-event-is-leader", node = log_event::node(leader)),
+        None if replay.assumes_outage() => match replay.outage().and_then(|election| election.standing) {
+            Some(Standing::Open { leaderless, .. }) if !leaderless.is_empty() => {
+                tr!("trace-assumed-not-cut-off", nodes = listed_names(&replay.trace, leaderless))
+            }
+            _ => tr!("trace-assumed-no-leader"),
+        },
         None if replay.outage().is_some() => tr!("trace-no-leader"),
         None => tr!("trace-leader-unknown"),
     };

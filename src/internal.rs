@@ -60,7 +60,7 @@ pub mod page {
     pub use crate::app::stage::cluster::model::actions::Selected;
     pub use crate::app::stage::cluster::view::ballot::Ballot;
     pub use crate::app::stage::cluster::view::shapes::text_columns;
-    pub use crate::app::stage::election::view::election_text;
+    pub use crate::app::stage::election::view::text::election_text;
     pub use crate::app::stage::node_table::view::columns::{Logs, SlotState};
     pub use crate::app::stage::node_table::view::entries::RunLogs;
     pub use crate::app::stage::playback::model::bulk::Bulk;

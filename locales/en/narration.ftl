@@ -252,15 +252,20 @@ recap-more-entries = … and { $count } more { $count ->
 
 because-violation = That violates { $property }.
 because-stale = { $committed } was already committed.
-because-needs-votes = It needs { $need } to win.
-because-needs-pre-votes = It needs { $need } to start an election.
+because-needs-votes = It needs { $need } in all.
+because-needs-pre-votes = It needs { $need } in all to start an election.
 because-joint-votes = It still needs a yes from { $shortfall }.
 because-each-needs = Each needs { $need ->
         [one] { $need } vote
        *[other] { $need } votes
-    } to win.
+    } in all.
 because-split-vote = No candidate can get enough of the remaining votes.
 because-timed-out = It timed out before it had enough votes.
+late-earlier-term = { $node } has left { $term } behind, so this response changes nothing.
+late-after-win = { $node } has already won, so this response changes nothing.
+late-not-counted = { $node } is no longer waiting for this response, so it changes nothing.
+late-rejection = This rejection answers an earlier request of { $node }, so it changes nothing.
+late-response = { $node } learns nothing new from this response, so it changes nothing.
 because-leader-alive = The others still have a leader.
 because-leader-not-missed = The others still believe that they have a leader.
 because-elected = A majority voted for it in { $term }.

@@ -26,7 +26,7 @@ election-no-leader = These five servers, called nodes, need a leader.
 election-start = When a node times out, it starts an election.
 election-select-node = Select a node to make it time out.
 election-one-contender = { $nodes } has { $votes } of the { $need } votes it needs.
-election-contenders = { $nodes } can still win. Each needs { $need } votes.
+election-contenders = { $nodes } can still win. It takes { $need } votes.
 election-contenders-and-losers = { $nodes } can still win, but { $losers } cannot.
 election-first-term = Time is divided into terms. Each begins with an election.
 election-select-rival = Select an arrow to deliver its message, or make another node time out.
@@ -47,6 +47,42 @@ election-tour = See what a leader does
 election-split = Split vote: no candidate can win term { $term }.
 election-new-term = A candidate that times out tries again in a new term.
 election-select-candidate = Select a candidate to make it time out.
+election-select-crash = Crash it, and elect another.
+election-select-restart = Restart a node.
+election-select-restart-or-candidate = Restart a node, or make a candidate time out.
+election-won-too-late = It has a majority, but term { $term } has already begun. It steps down when it hears of that.
+election-leader-carries-on = A leader carries on as long as a majority of the nodes is running.
+election-leader-alone = It keeps its title, but it can decide nothing until a majority is running again.
+election-vacant = There is no leader.
+election-nobody-knows = Nobody is told of a crash. The next election starts only when a node times out.
+election-too-few = { $count ->
+        [0] No node is running.
+        [one] Only 1 of the { $all } nodes is running.
+       *[other] Only { $count } of the { $all } nodes are running.
+    }
+election-no-majority = A majority is { $need } of all { $all } nodes, running or not. So nobody can be elected.
+election-needs-restart = { $node } cannot win while { $nodes } { $count ->
+        [one] is
+       *[other] are
+    } down.
+election-down-cannot-vote = A node that is down cannot vote.
+election-hopeless = { $nodes } cannot win term { $term }.
+election-too-many-lost = Too many requests or votes were lost. A candidate that times out asks again in a new term.
+election-too-few-free = Too many nodes are down, or have given this term’s vote to another.
+election-crash = A node that is down cannot vote, but the messages that it has sent can still arrive.
+election-receiver-down = Node { $node } is down, so that message is lost.
+election-drop-harmless = That message could not have changed the result, so losing it does no harm.
+election-drop-request = Node { $voter } never gets that request. Node { $node } needs only a majority, so it can still win.
+election-drop-vote = Node { $voter } cannot vote again in this term, so that vote is gone. Node { $node } needs only a majority, so it can still win.
+election-drop-fatal = Node { $node } needed that message to reach a majority.
+election-orphaned-vote = This vote won’t count, because its candidate has crashed since it asked.
+election-late-response = Node { $node } has already won, so that response changes nothing.
+election-outdated-response = That response answers a request of node { $node } from an earlier term, so it changes nothing.
+election-unwanted-response = Node { $node } is not a candidate now, so that response changes nothing.
+election-restarted = Node { $node } is back as a follower.
+election-restarted-term = Node { $node } is back as a follower. It remembers term { $term }.
+election-restarted-vote = Node { $node } remembers term { $term } and its vote for node { $candidate }, so it cannot vote twice.
+election-restarted-own-vote = Node { $node } is back as a follower. It remembers term { $term } and its vote for itself.
 election-deliver = Deliver the next message
 election-restart = Start again
 

@@ -37,7 +37,7 @@ test("an election is contested with the mouse, undone, shared, and finished by t
   await mouse.select(button(page, "Back"), button(page, "Share"), button(page, "Copy link"));
 
   const friend = await visit(t, await page.evaluate(() => navigator.clipboard.readText()), { ...DEVICES.phone, lessons: true });
-  assert.equal(await headline(friend), "Nodes 2 and 4 can still win. Each needs 3 votes.");
+  assert.equal(await headline(friend), "Nodes 2 and 4 can still win. It takes 3 votes.");
   await deliver(friend, await pointerOf(friend, DEVICES.phone), [4, 5], [5, 4], [3, 4]);
   await friend.reload();
   await ready(friend);
@@ -151,4 +151,31 @@ test("a step that changes the address during a reload is kept", async (t) => {
     assert.notEqual(await moment(page), before);
     assert.equal(`#${await moment(page)}`, (await hasStepped).text());
   }
+});
+
+for (const name of ["laptop", "phone"]) {
+  test(`a message is dropped, and a node is crashed and restarted: ${name}`, async (t) => {
+    const { page, pointer } = await contest(t, DEVICES[name], [2]);
+    await pointer.select(button(page, "Drop"));
+    await deliver(page, pointer, [2, 5]);
+    await page.getByText("Node 5 never gets that request.").waitFor();
+    await pointer.select(button(page, "Crash"), node(page, 2));
+    assert.equal(await headline(page), "There is no leader.");
+    await pointer.select(button(page, "Restart"));
+    await page.getByText("It remembers term 1 and its vote for itself.").waitFor();
+  });
+}
+
+test("a double click is one timeout, and the keyboard's focus follows each response", async (t) => {
+  const page = await visit(t, "?election", DEVICES.laptop);
+  await node(page, 1).dblclick();
+  await node(page, 2).click();
+  assert.equal((await steps(page)).length, 2);
+  for (const [from, to] of [[1, 4], [2, 5]]) {
+    await page.locator(`.message[data-link="${from}→${to}"]`).press("Enter");
+    await page.locator(`.message[data-link="${to}→${from}"]:focus`).waitFor({ state: "attached" });
+  }
+  await button(page, "Drop").press("Enter");
+  await page.locator(".message:focus").press("Enter");
+  assert.match(await currentStep(page), /dropped/);
 });

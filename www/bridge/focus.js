@@ -72,8 +72,11 @@ export function recoverFocus(root) {
     return;
   }
   const selectors = SUCCESSORS.flatMap(([region, ...successors]) => ancestors.some((it) => it.matches(region)) ? successors : []);
+  // A delivered request passes the focus to its response, which is the newest message in the other direction.
+  const returnLink = focused.getAttribute("data-link")?.split("→").reverse().join("→");
   focusFirst([
     ...hasFeedback ? all(".lesson .primary, .forward.primary") : [],
+    ...returnLink ? all(`.stage .message.answer[data-link="${returnLink}"][tabindex="0"]`).reverse() : [],
     ...selectors.flatMap(all),
     ...ancestors.flatMap((it) => [it, ...it.querySelectorAll("h1, h2")]),
     ...all(FOCUSABLE),

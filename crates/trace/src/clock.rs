@@ -16,6 +16,11 @@ fn date_time_at(us: i64) -> Option<DateTime> {
 }
 
 impl Clock {
+    /// How far time 0 is from the start of its millisecond.
+    pub(crate) const fn phase_us(self) -> u64 {
+        self.0.local_us.rem_euclid(1_000).unsigned_abs()
+    }
+
     /// A clock whose time 0 is `stamp`, in the zone of `other` and no more precise than it.
     pub(crate) fn at(stamp: Stamp, other: Option<Self>) -> Self {
         let Some(Self(other)) = other else { return Self(stamp) };

@@ -57,7 +57,7 @@ pub(crate) fn drop_closed_connections(events: &[Event], sequence: &mut Vec<usize
         match events[position].what {
             EventKind::Note(Note::ShuttingDown) => is_stopping = true,
             EventKind::Start | EventKind::Note(Note::NewServer | Note::Gap | Note::Timeout { .. }) => {
-                is_stopping = false
+                is_stopping = false;
             }
             EventKind::Note(Note::Unreachable(_) | Note::ProbeFailed(_) | Note::RequestFailed(..)) => {
                 return !is_stopping;

@@ -47,7 +47,8 @@ pub(crate) fn join_files(
     };
     files.retain(|file| !file.is_empty());
     // `journalctl -r` and log search tools list the newest line first. Many of them compare only whole milliseconds.
-    let sorting_time = |&event_index: &usize| time_us(event_index) / MILLISECOND_US;
+    let sorting_time =
+        |&event_index: &usize| (time_us(event_index) + clock.map_or(0, Clock::phase_us)) / MILLISECOND_US;
     let is_tie = |one: &usize, other: &usize| sorting_time(one) == sorting_time(other);
     for file in &mut files {
         // Two different times may be a single jump of the clock, so then the terms must fall too.

@@ -1,8 +1,8 @@
 //! Says why a candidate cannot win, in a headline or in *Why?*. The parameter `role` is `Candidate` for an election, and
 //! `Prospective` for a pre-vote.
 
-use crate::explain::Direction;
-use crate::outcome::candidate_status::{CandidateStatus, VoteObstacle};
+use crate::explain::{Direction, Reason, reason};
+use crate::outcome::candidate_status::{CandidateStatus, VoteObstacle, candidate_status, wins_by_delivery};
 use crate::raft::{ReplicaId, ReplicaSet, RoleKind};
 use crate::report::wording::{self, language};
 use crate::session::Session;
@@ -127,4 +127,32 @@ pub(super) fn short_reason(session: &Session, losers: &[(ReplicaId, CandidateSta
         _ => tr!("election-too-few-left"),
     };
     tr!("headline-clause", clause = clause).capital()
+}
+
+/// Why these candidates had not won when they timed out, in the event that leads to `position`. The timer is to blame
+/// only if the votes were on their way.
+pub(super) fn reason_for_timeout(session: &Session, position: u64, nodes: ReplicaSet) -> Option<Sentence> {
+    let mut before = session.clone();
+    before.seek(position.checked_sub(1)?);
+    if nodes.iter().any(|id| wins_by_delivery(&before, id)) {
+        return Some(tr!("because-timed-out"));
+    }
+    let losers: Option<Vec<_>> = nodes.iter().map(|id| Some((id, proven_defeat(&before, id)?))).collect();
+    Some(short_reason(&before, &losers?))
+}
+
+/// Why a candidate cannot win, whatever the user resumes.
+pub(super) fn proven_defeat(session: &Session, id: ReplicaId) -> Option<CandidateStatus> {
+    match candidate_status(session, id) {
+        CandidateStatus::CanWin | CandidateStatus::Unknown | CandidateStatus::WhilePaused { .. } => None,
+        defeat => Some(defeat),
+    }
+}
+
+/// For the card of a node whose votes are still being counted: why it cannot win, if that is certain.
+pub fn foregone_defeat(session: &Session, id: ReplicaId) -> Option<Sentence> {
+    if !matches!(reason(session.sim(), id), Reason::Asks { .. } | Reason::AsksPreVotes { .. }) {
+        return None;
+    }
+    Some(describe_defeat(session, session.sim().status(id)?.role, id, &proven_defeat(session, id)?))
 }

@@ -1,13 +1,13 @@
 //! The headline during an election or a pre-vote: how many votes the candidates have, or that they cannot win.
 
-use super::defeat::short_reason;
+use super::defeat::{proven_defeat, short_reason};
 use super::moment::Moment;
 use super::replication::joint_shortfall;
 use super::statement::Statement;
 use crate::cause::{Focus, Topic};
 use crate::explain::ClusterState;
 use crate::milestone::Milestone;
-use crate::outcome::candidate_status::{CandidateStatus, candidate_status};
+use crate::outcome::candidate_status::CandidateStatus;
 use crate::raft::{Replica, ReplicaId, ReplicaSet, RoleKind, Traffic, Verdict};
 use crate::report::wording::language;
 use crate::session::Session;
@@ -49,13 +49,7 @@ fn looks_open(sim: &Sim, candidate: ReplicaId) -> bool {
 
 /// Why a candidate cannot win, once the votes cast or the lost requests show that it cannot.
 fn visible_defeat(session: &Session, id: ReplicaId) -> Option<CandidateStatus> {
-    if looks_open(session.sim(), id) {
-        return None;
-    }
-    match candidate_status(session, id) {
-        CandidateStatus::CanWin | CandidateStatus::Unknown | CandidateStatus::WhilePaused { .. } => None,
-        defeat => Some(defeat),
-    }
+    if looks_open(session.sim(), id) { None } else { proven_defeat(session, id) }
 }
 
 fn tally_of_one(moment: &Moment<'_>, id: ReplicaId, is_real_vote: bool) -> Option<(Sentence, Option<Sentence>)> {

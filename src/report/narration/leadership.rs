@@ -1,5 +1,6 @@
 //! The headlines about who leads: a win, a lost election, a leader that has stepped down, and the present state.
 
+use super::defeat::reason_for_timeout;
 use super::election::seeks_votes;
 use super::moment::Moment;
 use super::obstacles::lack_of_majority;
@@ -53,6 +54,12 @@ fn win_reason(moment: &Moment<'_>, winner: ReplicaId, term: u32, voters: Voters)
     })
 }
 
+/// Says that the winner of the last election is the leader.
+pub(super) fn announcement(session: &Session, winner: ReplicaId) -> Sentence {
+    let is_first = winners(session).nth(1).is_none_or(|predecessor| predecessor == winner);
+    tr!(if is_first { "headline-elected" } else { "headline-new-leader" }, node = language().who(winner)).capital()
+}
+
 /// `None` if the winner no longer leads.
 fn win(moment: &Moment<'_>, reached: &Reached) -> Option<Statement> {
     let Milestone::Won { node, term, voters } = reached.milestone else { return None };
@@ -62,9 +69,7 @@ fn win(moment: &Moment<'_>, reached: &Reached) -> Option<Statement> {
     if matches!(moment.state, ClusterState::Leaders(_)) {
         return Some(present(moment));
     }
-    let is_first = winners(moment.session).nth(1).is_none_or(|predecessor| predecessor == node);
-    let message_id = if is_first { "headline-elected" } else { "headline-new-leader" };
-    let text = tr!(message_id, node = language().who(node)).capital();
+    let text = announcement(moment.session, node);
     Some(Statement::new(text, Focus::on(Topic::Leader)).because(win_reason(moment, node, term, voters)))
 }
 
@@ -87,12 +92,19 @@ fn step_down(phrases: Phrases, node: ReplicaId, reason: StepDownReason) -> State
     Statement::new(tr!(message_id, node = language().who(node)).capital(), Focus::on(Topic::StepDown)).because(reason)
 }
 
-pub fn defeat(session: &Session, nodes: ReplicaSet, campaign: Campaign, cause: DefeatCause) -> Statement {
+/// The headline for a defeat in the event that leads to `position`.
+pub fn defeat(
+    session: &Session,
+    position: u64,
+    nodes: ReplicaSet,
+    campaign: Campaign,
+    cause: DefeatCause,
+) -> Statement {
     let phrases = wording::phrases(session);
     let message_id = if campaign.is_pre_vote { "headline-lost-pre-vote" } else { "headline-lost-election" };
     let text = tr!(message_id, node = phrases.nodes(nodes), term = phrases.term(campaign.term)).capital();
     let reason = match cause {
-        DefeatCause::Timeout => Some(tr!("because-timed-out")),
+        DefeatCause::Timeout => reason_for_timeout(session, position, nodes),
         DefeatCause::LeaderAlive if has_working_leader(session.sim()) => Some(tr!("because-leader-alive")),
         DefeatCause::LeaderAlive => Some(tr!("because-leader-not-missed")),
         DefeatCause::Message => None,
@@ -109,7 +121,7 @@ fn lost_campaign(moment: &Moment<'_>, reached: &Reached, pre_candidates: Replica
     let Milestone::Defeated { nodes, campaign, cause, .. } = reached.milestone else { return None };
     let has_begun_again = cause == DefeatCause::Timeout && nodes.iter().any(|id| seeks_votes(moment.sim, id));
     let is_wanted = !campaign.is_pre_vote || !nodes.intersection(pre_candidates).is_empty();
-    (is_wanted && !has_begun_again).then(|| defeat(moment.session, nodes, campaign, cause))
+    (is_wanted && !has_begun_again).then(|| defeat(moment.session, reached.position, nodes, campaign, cause))
 }
 
 /// The win of the present leader, or else the latest step-down or lost election since the last win. A lost pre-vote

@@ -3,7 +3,7 @@
 
 use super::event::{describe, describe_fully, describe_note, describe_protection};
 use super::{factors, obstacles};
-use crate::cause::{Chain, EntryId, Event, Inquiry, Link, Loss, ResultQuestion, Topic};
+use crate::cause::{Chain, EntryId, Event, Inquiry, Link, Loss, ResultQuestion, Topic, Vacancy, VacantTerms};
 use crate::explain::{commits_older_by_count, entry_on};
 use crate::outcome::candidate_status::candidate_status;
 use crate::raft::{Payload, ReplicaId, ReplicaSet, RoleKind, RuleChange, Value, Variant};
@@ -174,6 +174,18 @@ pub fn link_sentence(inquiry: &Inquiry, chain_link: &Link) -> Sentence {
             if matches!(inquiry.result(), Some((ResultQuestion::Snapshot { .. }, step)) if step == chain_link.step) =>
         {
             describe_fully(session, chain_link.step)
+        }
+        Event::StartedElection { term, follows: Some(VacantTerms { first, last, reason }), .. } => {
+            let reason = tr!(match reason {
+                Vacancy::NoCandidate => "cause-vacant-no-candidate",
+                Vacancy::SplitVote => "cause-vacant-split",
+                Vacancy::LogBehind => "cause-vacant-log-behind",
+                Vacancy::UncountedVotes => "cause-vacant-uncounted",
+                Vacancy::TooFewVotes => "cause-vacant-too-few",
+            });
+            let (term, first_term, last_term) = (phrases.term(term), phrases.term(first), phrases.term(last));
+            let message_id = if first == last { "cause-vacant-term" } else { "cause-vacant-terms" };
+            tr!(message_id, first = first_term, last = last_term, reason = reason, node = node_name, term = term)
         }
         Event::StartedElection { term, told_by: Some(leader), .. } => {
             let message_id = if is_kraft { "cause-successor" } else { "cause-timeout-now" };

@@ -238,12 +238,14 @@ const HEADLINES: &[(&str, Check)] = &[
                 && are_earlier
         },
     ),
-    ("{nodes} is a candidate with {n} votes?(?:. It needs {n} to win)?.", |it| it.has_tally(RoleKind::Candidate)),
+    ("{nodes} is a candidate with {n} votes?(?:. It needs {n} in all)?.", |it| it.has_tally(RoleKind::Candidate)),
     ("{nodes} is a candidate with {n} votes?. It still needs a yes from {*}.", |it| it.has_tally(RoleKind::Candidate)),
-    ("{nodes} has {n} pre-votes?(?:. It needs {n} to start an election)?.", |it| it.has_tally(RoleKind::Prospective)),
+    ("{nodes} has {n} pre-votes?(?:. It needs {n} in all to start an election)?.", |it| {
+        it.has_tally(RoleKind::Prospective)
+    }),
     ("{nodes} has {n} pre-votes?. It still needs a yes from {*}.", |it| it.has_tally(RoleKind::Prospective)),
     ("{nodes} are requesting pre-votes.", |it| it.are(RoleKind::Prospective)),
-    ("{nodes} are candidates. Each needs {n} votes? to win.", |it| {
+    ("{nodes} are candidates. Each needs {n} votes? in all.", |it| {
         let needs = |&node: &u8| matches!(it.tally(node, RoleKind::Candidate).as_deref(), Some(&[_, need]) if need == it.number(1));
         it.are(RoleKind::Candidate) && it.nodes(0).iter().all(needs)
     }),

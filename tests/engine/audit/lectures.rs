@@ -107,7 +107,7 @@ fn a_write_at_a_working_leader_outranks_a_candidate_that_is_cut_off() {
 #[test]
 fn a_candidate_that_reaches_the_followers_keeps_the_headline() {
     let text = headline(&raft(Pace::Waves).elect(1).block(5, &[1]).time_out(5).session);
-    assert_eq!(text, "Node 5 is a candidate with 1 vote. It needs 3 to win.");
+    assert_eq!(text, "Node 5 is a candidate with 1 vote. It needs 3 in all.");
 }
 
 fn defeat_of_node_5(session: &Session) -> String {

@@ -354,6 +354,7 @@ const LEADERSHIP: &[(&str, Check)] = &[
     }),
     ("{nodes} did not win its pre-vote(?:. It timed out before it had enough votes)?.", |it| it.has_lost_pre_vote()),
     ("{nodes} did not win term {n}(?:. It timed out before it had enough votes)?.", |it| it.has_lost_term()),
+    ("{nodes} did not win (?:its pre-vote|term [0-9]+). {*}.", |it| it.has_lost_pre_vote() || it.has_lost_term()),
 ];
 
 /// The headlines that say something of a node that may be down, cut off or absent.

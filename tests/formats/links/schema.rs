@@ -291,6 +291,11 @@ impl Anything {
         rising(&mut scenario["plans"], "at_us", 0);
         rising(&mut scenario["chapters"], "position", 0);
         for chapter in scenario["chapters"].as_array_mut().expect("a list") {
+            // An answer ends at its question, or later.
+            let position: u64 = chapter["position"].as_str().expect("a position").parse().expect("a number");
+            if let Some(until) = chapter.pointer_mut("/ending/until") {
+                *until = (position + u64::from(self.draw(1_000))).to_string().into();
+            }
             // Nothing can be answered, or two to four things.
             let choices = chapter["choices"].as_array_mut().expect("a list");
             choices.truncate(if choices.len() == 1 { 0 } else { 4 });

@@ -153,6 +153,27 @@ pub enum Premise {
     ChangedRules,
 }
 
+/// Why nobody has won a term.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Vacancy {
+    NoCandidate,
+    /// A majority voted, but for different candidates.
+    SplitVote,
+    /// The voters with more up-to-date logs were enough to defeat the candidate.
+    LogBehind,
+    /// A majority voted for one candidate, which had not counted them all when the next term began.
+    UncountedVotes,
+    /// Any other election, or a series of them with different reasons.
+    TooFewVotes,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct VacantTerms {
+    pub first: u32,
+    pub last: u32,
+    pub reason: Vacancy,
+}
+
 /// The event at a link's node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
@@ -166,6 +187,9 @@ pub enum Event {
         is_forced: bool,
         /// The leader whose TimeoutNow or EndQuorumEpoch request ended the wait early.
         told_by: Option<ReplicaId>,
+        /// The terms since the previous leader's, if there are any.
+        #[serde(skip)]
+        follows: Option<VacantTerms>,
     },
     RequestedPreVotes {
         is_forced: bool,

@@ -105,7 +105,7 @@ impl<'a> Builder<'a> {
         let silent_us = contact.map_or(0, |last_contact| fact.at_us - last_contact.at_us);
         let event = match fact.change {
             Change::Campaigned { term, .. } => {
-                Event::StartedElection { term, leader, silent_us, is_forced, told_by: handover_sender }
+                Event::StartedElection { term, leader, silent_us, is_forced, told_by: handover_sender, follows: None }
             }
             _ => Event::RequestedPreVotes { is_forced, told_by: handover_sender },
         };
@@ -171,6 +171,12 @@ impl<'a> Builder<'a> {
         if let Some(campaign) = election.campaign {
             previous_leadership.into_iter().for_each(|leadership| self.add_election_reason(campaign, leadership));
             self.add_campaign(campaign, ESSENTIAL);
+            let vacant_terms = self.vacant_terms(campaign);
+            for link in self.links.iter_mut().filter(|link| link.step == campaign.step) {
+                if let Event::StartedElection { follows, .. } = &mut link.event {
+                    *follows = vacant_terms;
+                }
+            }
             let vacancy_step = previous_leadership.map_or(0, |leadership| {
                 self.leadership_end(leadership).map_or(campaign.step, |end| end.step).min(self.onset)
             });

@@ -168,15 +168,19 @@ fn explain_defeat(
     }
 }
 
-/// Whether a candidate wins if its requests arrive first, and then the votes for it.
-fn wins_by_delivery(session: &Session, id: ReplicaId) -> bool {
+/// Whether a node wins its election or its pre-vote if its requests arrive first, and then the votes for it.
+#[must_use]
+pub fn wins_by_delivery(session: &Session, id: ReplicaId) -> bool {
     let mut dry_run = DryRun::new(session);
-    let term = dry_run.sim().status(id).map(|status| status.epoch);
+    let Some(before) = dry_run.sim().status(id) else { return false };
     deliver_vote_messages(&mut dry_run, |message| (message.from, message.verdict) == (id, Verdict::Request));
     deliver_vote_messages(&mut dry_run, |message| (message.to, message.verdict) == (id, Verdict::Granted));
     // The candidate may have to finish a disk sync before it handles the votes.
     dry_run.finish_work(PHASE_BUDGET, |_, node| node == id);
-    dry_run.sim().status(id).is_some_and(|status| status.role == RoleKind::Leader && Some(status.epoch) == term)
+    dry_run.sim().status(id).is_some_and(|status| match before.role {
+        RoleKind::Prospective => matches!(status.role, RoleKind::Candidate | RoleKind::Leader),
+        _ => status.role == RoleKind::Leader && status.epoch == before.epoch,
+    })
 }
 
 /// Whether a node can still win its current election or, in the role `Prospective`, its pre-vote.

@@ -272,7 +272,7 @@ impl<'a> EvidenceCollector<'a> {
             evidence.leader == Some(event.node) && evidence.step_down.is_none() && event.what == EventKind::State;
         match event.now.voters {
             Some(voters) if is_leader && !voters.is_empty() => {
-                self.removed_nodes = self.trace_index.nodes.without(voters)
+                self.removed_nodes = self.trace_index.nodes.without(voters);
             }
             _ if had_leader(event) || event.now.role == Some(RoleKind::Leader) => self.removed_nodes.remove(event.node),
             _ => {}

@@ -70,7 +70,7 @@ impl LeaderAbsence {
                 *self = if self.has_later_term { *self } else { Self::default() };
             }
             EventKind::Note(Note::RequestFailed(peer, _)) => {
-                self.failed_to_reach_leader |= evidence.leader == Some(peer)
+                self.failed_to_reach_leader |= evidence.leader == Some(peer);
             }
             EventKind::Note(Note::Timeout { .. }) => {
                 self.record_lost_leader(position);

@@ -37,8 +37,10 @@ impl Page {
     /// Applies one effect. In an [election by hand](crate::app::stage::election), some effects are moves of that
     /// election instead.
     pub(super) fn apply(&mut self, effect: Effect, environment: &mut dyn PageEnvironment) {
-        if let Some(election_move) =
-            self.session().and(self.runs.election()).and_then(|session| ElectionInput::of(&effect, session))
+        if let Some(election_move) = self
+            .session()
+            .and(self.runs.election())
+            .and_then(|session| ElectionInput::of(&effect, session, self.toolbar.tool()))
         {
             return self.apply_move(election_move, environment);
         }

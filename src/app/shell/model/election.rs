@@ -8,6 +8,7 @@ use crate::app::common::model::environment::PageEnvironment;
 use crate::app::stage::cluster::model::actions::commands;
 use crate::app::stage::election::model::{ElectionInput, can_undo, is_by_hand, undo};
 use crate::app::stage::playback::model::player::PlaybackMsg;
+use crate::app::stage::run::model::control::RunControl;
 use crate::app::stage::run::model::view_state::Overlay;
 use crate::session::{BRANCHES_MAX, Session};
 use crate::text::Notice;
@@ -33,15 +34,10 @@ impl Page {
         let Some(session) = self.runs.session_mut() else { return };
         match election_move {
             ElectionInput::Act(action) => {
-                // This screen has no list of branches, so it neither announces a new one (`OtherFuture`) nor stops at
-                // their limit.
-                if session.branches().len() == BRANCHES_MAX {
-                    session.forget_others();
-                }
                 let commands = commands(session, action);
-                self.control().perform_actions(commands, environment);
-                self.notice.take_if(|notice| matches!(notice, Notice::OtherFuture(_)));
+                self.branch_silently(|control| control.perform_actions(commands, environment));
             }
+            ElectionInput::UseToolbar(msg) => self.branch_silently(|control| control.update_toolbar(msg, environment)),
             ElectionInput::GoTo(position) => {
                 self.control().update_playback(PlaybackMsg::GoToStep(position), environment);
             }
@@ -51,8 +47,18 @@ impl Page {
         }
     }
 
+    /// This screen has no list of branches, so a move neither announces a new one nor stops at their limit.
+    fn branch_silently(&mut self, make_move: impl FnOnce(&mut RunControl<'_>)) {
+        if let Some(session) = self.runs.session_mut().filter(|session| session.branches().len() == BRANCHES_MAX) {
+            session.forget_others();
+        }
+        make_move(&mut self.control());
+        self.notice.take_if(|notice| matches!(notice, Notice::OtherFuture(_)));
+    }
+
     pub(super) fn edit_election(&mut self, edit: fn(&mut Session), environment: &mut dyn PageEnvironment) {
         self.playback.end_watching();
+        self.toolbar.cancel();
         self.runs.session_mut().into_iter().for_each(edit);
         self.notice = None;
         self.save_run(environment);

@@ -1,5 +1,5 @@
-//! *Step through an election*, called an *election by hand* in the code: the user times out nodes and delivers each
-//! message, while the clock stands still.
+//! *Step through an election*, called an *election by hand* in the code: the user times out, crashes and restarts
+//! nodes, and delivers or drops each message, while the clock stands still.
 //!
 //! It is an ordinary run, shown with fewer controls. It stays a
 //! [guest](crate::app::stage::saved_runs::model::current::Runs::is_guest) however it is edited, so it never replaces

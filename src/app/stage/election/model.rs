@@ -1,29 +1,39 @@
 //! The logic of an [election by hand](crate::app::stage::election), in which the clock stands still and the user
-//! triggers every timeout and delivery. It reads and writes the URL, and gives clicks and playback commands their
+//! triggers every timeout, delivery and fault. It reads and writes the URL, and gives clicks and playback commands their
 //! meaning.
 
-use super::view::winner;
+use super::view::picture::winner;
 use crate::app::stage::cluster::model::actions::{ClusterAction, Selected};
 use crate::app::stage::playback::model::player::PlaybackMsg;
 use crate::app::stage::run::model::branch_message::BranchMsg;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::paging::Paging;
+use crate::app::stage::run::model::toolbar::{NodeTool, ToolbarMsg};
 use crate::app::stage::run::model::view_state::ViewMsg;
+use crate::app::stage::toolbar::model::{ToolButton, button};
 use crate::document::input::single_run;
 use crate::label;
+use crate::lesson::challenge::Tool;
 use crate::raft::{Traffic, Verdict};
 use crate::scenario::Run;
 use crate::session::Session;
 use crate::sim::{Command, FlightName, Placed, Sim};
 
 /// Whether a run has the default cluster (`Run::newcomer`), and the user has chosen each of its events: every step is a
-/// `RunNow` command at time 0. It must not stop inside an event (`tasks`), or have scheduled actions (`plans`) or
+/// timeout, a delivery, a drop, a crash or a restart at time 0. It must not stop inside an event (`tasks`), or have scheduled actions (`plans`) or
 /// chapters.
 pub fn is_by_hand(run: &Run) -> bool {
     let mut initial_run = run.at_start(run.seed).into_new_run();
     initial_run.title.clear();
     let is_manual_event = |(step, action): (u64, &Placed)| {
-        (action.step, action.at_us) == (step, 0) && matches!(action.command, Command::RunNow { .. })
+        (action.step, action.at_us) == (step, 0)
+            && matches!(
+                action.command,
+                Command::RunNow { .. }
+                    | Command::Drop { .. }
+                    | Command::Crash { keep_unflushed: false, .. }
+                    | Command::Restart { is_wiped: false, .. }
+            )
     };
     initial_run == Run::newcomer()
         && (0..).zip(&run.commands).all(is_manual_event)
@@ -52,11 +62,12 @@ pub fn election_fragment(session: &Session) -> String {
 }
 
 /// The vote request or response that *Step* delivers. Responses come first, so that each vote is counted before the
-/// next request arrives.
+/// next request arrives. A message to a node that is down comes last.
 pub fn next_vote_message(sim: &Sim) -> Option<FlightName> {
     let vote_flights = sim.flights().filter(|(_, flight)| flight.message.summary().traffic() == Traffic::Votes);
-    let (flight_key, _) = vote_flights
-        .min_by_key(|(flight_key, flight)| (flight.message.summary().verdict == Verdict::Request, flight_key.to))?;
+    let (flight_key, _) = vote_flights.min_by_key(|(flight_key, flight)| {
+        (sim.replica(flight_key.to).is_none(), flight.message.summary().verdict == Verdict::Request, flight_key.to)
+    })?;
     Some((flight_key.from, flight_key.to, flight_key.number, flight_key.is_copy))
 }
 
@@ -71,10 +82,23 @@ pub fn paging(session: &Session) -> Paging {
     }
 }
 
+/// The faults that the user can inject. There are none before the first timeout.
+pub fn tools(session: &Session) -> Vec<ToolButton> {
+    if session.position() == 0 {
+        return Vec::new();
+    }
+    let effect = Effect::Toolbar(ToolbarMsg::Use(NodeTool::Drop));
+    let drop_button = ToolButton { name: "drop", text: label!("action-drop"), effect, fold: None };
+    let node_buttons =
+        [Tool::Crash, Tool::Restart].map(|tool| ToolButton { fold: None, ..button(tool, session.sim()) });
+    [drop_button].into_iter().chain(node_buttons).collect()
+}
+
 /// What an effect asks of an election by hand.
 #[derive(Clone, Copy, Debug)]
 pub enum ElectionInput {
     Act(ClusterAction),
+    UseToolbar(ToolbarMsg),
     /// Goes to the moment after this many steps.
     GoTo(u64),
     Undo,
@@ -84,11 +108,15 @@ pub enum ElectionInput {
 impl ElectionInput {
     /// Translates an effect. There is no inspector, so selecting something acts on it. `None` if the effect has its
     /// usual meaning.
-    pub fn of(effect: &Effect, session: &Session) -> Option<Self> {
+    pub fn of(effect: &Effect, session: &Session, pending_tool: Option<NodeTool>) -> Option<Self> {
         // The session has a future if the user has stepped back, so that recorded steps lie ahead.
         let (position, has_future) = (session.position(), session.has_future());
         let deliver = |message| Self::Act(ClusterAction::Deliver(message));
         Some(match *effect {
+            Effect::Toolbar(msg) => Self::UseToolbar(msg),
+            Effect::View(ViewMsg::Select(Some(Selected::Message(message)))) if pending_tool == Some(NodeTool::Drop) => {
+                Self::Act(ClusterAction::Drop(message))
+            }
             Effect::View(ViewMsg::Select(Some(Selected::Node(node)))) => Self::Act(ClusterAction::TimeOut(node)),
             Effect::View(ViewMsg::Select(Some(Selected::Message(message))))
             | Effect::Act(ClusterAction::Deliver(message)) => deliver(message),

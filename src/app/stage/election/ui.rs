@@ -1,7 +1,9 @@
 //! The text and the buttons beside an [election by hand](crate::app::stage::election), in which the user triggers every
-//! timeout and delivery.
+//! timeout, delivery and fault.
 
-use super::view::{ElectionText, election_text, winner};
+use super::model::tools;
+use super::view::picture::winner;
+use super::view::text::{ElectionText, election_text};
 use crate::app::common::model::route::{Route, Subject};
 use crate::app::common::ui::address;
 use crate::app::common::ui::button::{Button, ButtonKind};
@@ -9,6 +11,8 @@ use crate::app::common::ui::controls;
 use crate::app::stage::playback::model::player::PlaybackMsg;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::ui::PanelContext;
+use crate::app::stage::toolbar::ui::bar::action_buttons;
+use crate::app::stage::toolbar::ui::hint::ToolFocus;
 use crate::label;
 use crate::lesson::story::TOUR;
 use yew::prelude::*;
@@ -20,6 +24,7 @@ fn onclick(effect: Option<Effect>, on_effect: &Callback<Effect>) -> Option<Callb
 
 pub fn panel(&PanelContext { run, session, on_effect, .. }: &PanelContext<'_>) -> Html {
     let ElectionText { headline, explanation, instruction } = election_text(session);
+    let (instruction, tools) = (run.toolbar_hint().unwrap_or(instruction), tools(session));
     let restart_effect = (!session.commands().is_empty()).then_some(Effect::RestartElection);
     let sandbox_route = Route { fragment: session.run().to_link(), ..address::current().to_subject(Subject::Sandbox) };
     let watch_button = if run.playback.watched_moment().is_some() {
@@ -46,7 +51,13 @@ pub fn panel(&PanelContext { run, session, on_effect, .. }: &PanelContext<'_>) -
                     </p>
                 }
             </div>
-            <p class="do">
+            if !tools.is_empty() {
+                { action_buttons(run, &tools, on_effect) }
+                <ToolFocus pending_tool={run.toolbar.tool()} />
+            }
+            <p
+                class="do"
+            >
                 <Button onclick={onclick(restart_effect, on_effect)}>{ label!("election-restart") }</Button>
                 <Button href={address::url(&sandbox_route)}>{ label!("page-open-in-sandbox") }</Button>
                 if let Some((text, effect)) = watch_button {

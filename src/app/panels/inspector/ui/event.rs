@@ -3,7 +3,7 @@
 
 use crate::app::panels::inspector::view::comparison::Comparison;
 use crate::app::panels::inspector::view::event::{EventStatus, EventView};
-use crate::app::panels::rules::view::{AppliedRule, wording};
+use crate::app::panels::rules::view::AppliedRule;
 use crate::label;
 use crate::report::flights::message_of;
 use yew::prelude::*;
@@ -57,7 +57,7 @@ pub fn comparison_table(event: &EventView) -> Html {
 }
 
 /// The wording of the rule, the values that it compared, and its source. The term "up to date" gets its definition.
-fn deciding_rule_text(applied_rule: &AppliedRule) -> Html {
+fn deciding_rule_text(applied_rule: &AppliedRule, wording: &str) -> Html {
     let definition = match applied_rule.rule.id {
         "raft-up-to-date" => Some(label!("inspector-raft-up-to-date")),
         "kraft-up-to-date" => Some(label!("inspector-kraft-up-to-date")),
@@ -66,7 +66,7 @@ fn deciding_rule_text(applied_rule: &AppliedRule) -> Html {
     html! {
         <>
             { " " }
-            { wording(applied_rule.rule) }
+            { wording }
             { " " }
             if let Some(definition) = definition {
                 { definition }
@@ -99,7 +99,7 @@ pub fn reaction_text(event: &EventView, node_names: &[String]) -> Html {
             { " " }
             if let Some(reaction) = &event.reaction {
                 <b>{ reaction.effect.plain(node_names) }</b>
-                { for reaction.deciding_rule.iter().map(deciding_rule_text) }
+                { for reaction.deciding_rule.iter().map(|rule| deciding_rule_text(rule, &reaction.deciding_wording)) }
                 if let Some(standard_behaviour) = &reaction.standard_behaviour {
                     { " " }
                     <b>{ standard_behaviour.clone() }</b>

@@ -9,7 +9,7 @@ use super::commit::commit_evidence;
 use super::comparison::{Comparison, comparisons};
 use crate::app::common::view::replay::standard_behaviours;
 use crate::app::panels::events::view::preview::preview_sentence;
-use crate::app::panels::rules::view::{AppliedRule, applied_rules};
+use crate::app::panels::rules::view::{AppliedRule, applied_rules, wording_at};
 use crate::decision::{Decision, Replay, deciding_check, verdict};
 use crate::raft::checks::{Check, RuleName};
 use crate::report::flights::{find_flight, message_of, triggering_event};
@@ -38,6 +38,8 @@ pub struct Reaction {
     pub effect: Sentence,
     /// The deciding rule. It has its values only if no row shows them.
     pub deciding_rule: Option<AppliedRule>,
+    /// Its clauses that play a part here.
+    pub deciding_wording: String,
     /// If the user has changed a rule: what the node would do under the standard rules.
     pub standard_behaviour: Option<String>,
     /// For a leader's decision on a commit: the replicas that it has counted.
@@ -128,8 +130,10 @@ impl EventView {
                 TraceEventKind::Sent { to, number, .. } => Some((event.replica, to, number, false)),
                 _ => None,
             });
+        let rule_text = deciding_rule.as_ref().map(|applied_rule| wording_at(applied_rule.rule, &input.before, node));
         self.reaction = Some(Reaction {
             effect: effects_in_order(session, replay, self.name),
+            deciding_wording: rule_text.unwrap_or_default(),
             deciding_rule,
             standard_behaviour: standard_behaviours(session, replay, node).swap_remove(replay.trigger_index()),
             commit_evidence: commit_evidence(session, input, node),

@@ -6,8 +6,10 @@ pub mod states;
 use crate::label;
 use crate::raft::checks::{Check, ProtocolRule};
 use crate::raft::{Family, Rule, Value};
+use crate::raft::{ReplicaId, RoleKind};
 use crate::report::values::format_value;
 use crate::session::Session;
+use crate::sim::Sim;
 use std::cmp::Ordering;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -24,9 +26,38 @@ pub(crate) fn message_id(rule: &ProtocolRule) -> String {
     format!("rule-{}", rule.id.replace('_', "-"))
 }
 
+/// A rare case of a rule, which has a sentence of its own.
+#[derive(Clone, Copy)]
+enum Clause {
+    Joint,
+    OwnContact,
+}
+
+fn wording_with(rule: &ProtocolRule, includes: impl Fn(Clause) -> bool) -> String {
+    let text = label!(&message_id(rule));
+    let (clause, clause_id) = match rule.id {
+        "raft-majority-votes" | "raft-majority-pre-votes" | "raft-check-quorum" => (Clause::Joint, "clause-joint"),
+        "raft-leader-contact" | "raft-pre-vote-contact" => (Clause::OwnContact, "clause-own-contact"),
+        _ => return text,
+    };
+    if includes(clause) { label!("name-sentences", first = text, second = label!(clause_id)) } else { text }
+}
+
 #[must_use]
 pub fn wording(rule: &ProtocolRule) -> String {
-    label!(&message_id(rule))
+    wording_with(rule, |_| true)
+}
+
+/// The wording without the clauses that play no part at a node.
+#[must_use]
+pub fn wording_at(rule: &ProtocolRule, sim: &Sim, node: ReplicaId) -> String {
+    wording_with(rule, |clause| match clause {
+        Clause::Joint => sim.votes(node).is_some_and(|votes| votes.voters.both().is_some()),
+        Clause::OwnContact => {
+            sim.settings().protocol.has_leases()
+                || sim.status(node).is_some_and(|status| status.role == RoleKind::Leader)
+        }
+    })
 }
 
 fn comparison_sign(left: &Value, right: &Value) -> &'static str {

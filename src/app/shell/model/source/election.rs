@@ -10,8 +10,9 @@ use super::run::RunSource;
 use crate::app::panels::protocol_view::model::contents::{Contents, Widths};
 use crate::app::panels::protocol_view::model::workspace::Arrangement;
 use crate::app::stage::callout::view::content::Callout;
+use crate::app::stage::cluster::view::badges::vote_in_term;
 use crate::app::stage::cluster::view::scene::Scene;
-use crate::app::stage::election::view::{election_scene, vocabulary};
+use crate::app::stage::election::view::picture::{election_scene, latest_term, vocabulary};
 use crate::app::stage::run::model::controls::{Controls, PlaybackControls};
 use crate::app::stage::run::model::protocol_view::Pane;
 use crate::app::stage::steps::view::list::{ListedStep, every_step};
@@ -30,8 +31,16 @@ pub struct ElectionSource<'a> {
 impl Source for ElectionSource<'_> {
     fn scene(&self, side: Side) -> Option<Scene> {
         let session = side.session(self.run_source.context)?;
-        // The winner keeps showing the votes that elected it.
-        Some(with_story_badges(election_scene(session), session, vocabulary(session), /* keeps_tally */ true))
+        let mut scene =
+            with_story_badges(election_scene(session), session, vocabulary(session), /* keeps_tally */ true);
+        // The clock never moves here, so the votes of the latest term always stay.
+        let term = latest_term(session.sim());
+        for node in scene.nodes_mut() {
+            // A rival stays a candidate, because no heartbeat is delivered. It loses its ballot only in a crash.
+            node.badges.voted_for =
+                vote_in_term(session.sim(), node.id, term).filter(|&candidate| candidate != node.id);
+        }
+        Some(scene)
     }
 
     fn callout(&self) -> Option<Callout> {

@@ -37,9 +37,11 @@ use crate::app::stage::timeline::view::content::Timeline;
 use crate::app::stage::toolbar::model::{ToolbarContent, buttons};
 use crate::label;
 use crate::report::narration::summary::Narration;
+use crate::report::narration::winner::standing_win;
 use crate::report::rpc::MessageId;
 use crate::session::Session;
 use crate::sim::TraceEventKind;
+use crate::sim::command_of;
 use std::rc::Rc;
 
 pub struct RunSource<'a> {
@@ -105,9 +107,16 @@ impl Source for RunSource<'_> {
         let keeps_tally = side == Side::Main && self.context.refers_to_votes();
         // In a large cluster, the nodes stand too close together to draw a waiting Fetch for each follower.
         let shows_fetches = self.context.is_sandbox() && scene.nodes.len() <= DETAILED_NODES_MAX;
-        Some(scene.with_badges(|id| Badges {
-            fetch_waits_at: fetch_waits_at(session.sim(), id).filter(|_| shows_fetches),
-            ..Badges::of(session, id, keeps_tally)
+        // A round of deliveries plays too, but with the clock stopped.
+        let is_clock_stopped = !self.context.playback.is_active() || command_of(session.last_step()).is_some();
+        let win = if is_clock_stopped && self.context.has_authors_moves() { standing_win(session) } else { None };
+        Some(scene.with_badges(|id| {
+            let fetch_waits_at = fetch_waits_at(session.sim(), id).filter(|_| shows_fetches);
+            let badges = Badges { fetch_waits_at, ..Badges::of(session, id, keeps_tally || win.is_some()) };
+            match win {
+                Some((_, term)) => badges.with_election(session, id, term),
+                None => badges,
+            }
         }))
     }
 

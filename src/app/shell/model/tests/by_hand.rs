@@ -1,6 +1,6 @@
 //! *Step through an election*.
 
-use super::tab::{BrowserTab, Random, run_link};
+use super::tab::{BrowserTab, run_link};
 use crate::app::common::model::route::Screen;
 use crate::app::panels::share::model::links::{RUN_EMBED_SIZE, embed_route};
 use crate::app::panels::share::model::targets::TARGET_FIELD;
@@ -8,40 +8,60 @@ use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::model::places::Place;
 use crate::app::stage::cluster::model::actions::Selected;
 use crate::app::stage::election::model::paging;
-use crate::app::stage::election::view::{ElectionText, election_text};
+use crate::app::stage::election::view::text::{ElectionText, election_text};
 use crate::app::stage::playback::model::player::PlaybackMsg;
 use crate::app::stage::run::model::branch_message::BranchMsg;
 use crate::app::stage::run::model::effect::Effect;
+use crate::app::stage::run::model::toolbar::{NodeTool, ToolbarMsg};
 use crate::app::stage::run::model::view_state::{Overlay, ViewMsg};
 use crate::app::stage::saved_runs::model::store;
-use crate::raft::{ReplicaId, RoleKind};
-use crate::seeds::seeds;
+use crate::app::stage::toolbar::model::button;
+use crate::lesson::challenge::Tool;
+use crate::raft::ReplicaId;
 use crate::session::BRANCHES_MAX;
 use crate::sim::FlightName;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 const UNDO: Effect = Effect::Branches(BranchMsg::Undo);
 
 impl BrowserTab {
-    fn time_out(&mut self, node: u8) {
+    pub(super) fn time_out(&mut self, node: u8) {
         self.send(Effect::View(ViewMsg::Select(Some(Selected::Node(ReplicaId(node - 1))))));
     }
 
-    fn arrows(&self) -> Vec<FlightName> {
+    pub(super) fn arrows(&self) -> Vec<FlightName> {
         self.page().scene.as_ref().unwrap().flights.iter().filter_map(|flight| flight.name).collect()
     }
 
-    fn select_arrow(&mut self, arrow: FlightName) {
+    pub(super) fn select_arrow(&mut self, arrow: FlightName) {
         self.send(Effect::View(ViewMsg::Select(Some(Selected::Message(arrow)))));
     }
 
-    fn deliver(&mut self, links: &[(u8, u8)]) {
-        for &link in links {
-            self.select_arrow(self.arrows().into_iter().find(|(from, to, ..)| (from.0 + 1, to.0 + 1) == link).unwrap());
-        }
+    /// The oldest arrow between two nodes.
+    fn arrow_on(&self, link: (u8, u8)) -> FlightName {
+        self.arrows().into_iter().filter(|(from, to, ..)| (from.0 + 1, to.0 + 1) == link).min().unwrap()
     }
 
-    fn caption(&self) -> ElectionText {
+    fn deliver(&mut self, links: &[(u8, u8)]) {
+        links.iter().for_each(|&link| self.select_arrow(self.arrow_on(link)));
+    }
+
+    pub(super) fn drop_arrow(&mut self, arrow: FlightName) {
+        self.send(Effect::Toolbar(ToolbarMsg::Use(NodeTool::Drop)));
+        self.select_arrow(arrow);
+    }
+
+    fn drop_arrows(&mut self, links: &[(u8, u8)]) {
+        links.iter().for_each(|&link| self.drop_arrow(self.arrow_on(link)));
+    }
+
+    /// If only one node is down, *Restart* acts on it at once.
+    pub(super) fn use_on_node(&mut self, tool: Tool, node: u8) {
+        self.send(button(tool, self.page().session().unwrap().sim()).effect);
+        self.send(Effect::Toolbar(ToolbarMsg::Pick(ReplicaId(node - 1))));
+    }
+
+    pub(super) fn caption(&self) -> ElectionText {
         election_text(self.page().runs.election().expect("an election by hand"))
     }
 }
@@ -58,7 +78,7 @@ fn contested() -> BrowserTab {
 #[test]
 fn at_most_30_words_precede_the_first_selection() {
     let ElectionText { headline, explanation, instruction: invitation } = BrowserTab::open("?election").caption();
-    let text = [crate::label!("welcome-election"), headline, explanation, invitation.unwrap()].join(" ");
+    let text = [crate::label!("welcome-election"), headline, explanation, invitation].join(" ");
     assert!(text.split_whitespace().count() <= 30, "{text}");
 }
 
@@ -91,7 +111,7 @@ fn the_recipient_of_any_link_can_finish_the_election_and_undo_all_of_it() {
     let full_page = BrowserTab::open(&embedded).app.full_page_route().to_url("");
     for link in [sender.address(), &sender.shared(), &embedded, &full_page] {
         let mut tab = BrowserTab::open(link);
-        assert_eq!(tab.caption().headline, "Nodes 2 and 4 can still win. Each needs 3 votes.");
+        assert_eq!(tab.caption().headline, "Nodes 2 and 4 can still win. It takes 3 votes.");
         tab.deliver(&[(4, 5), (5, 4), (3, 4)]);
         assert_eq!(tab.caption().headline, "Node 4 is the leader of term 1.");
         for left in [6, 5, 4, 3, 2, 1, 0, 0] {
@@ -169,60 +189,64 @@ fn any_other_run_continues_in_the_sandbox() {
     assert_eq!((tab.page().current_place(), tab.address()), (Place::Sandbox, &*format!("#{}", tab.moment())));
 }
 
-/// The nodes that a clause names, without its term.
-fn named(clause: &str) -> BTreeSet<u8> {
-    clause.split("term").next().unwrap().bytes().filter(u8::is_ascii_digit).map(|digit| digit - b'1').collect()
+fn explanation_after(moves: impl FnOnce(&mut BrowserTab)) -> (String, String) {
+    let mut tab = BrowserTab::open("?election");
+    tab.time_out(1);
+    moves(&mut tab);
+    let ElectionText { headline, explanation, .. } = tab.caption();
+    (headline, explanation)
 }
 
-/// No message is lost and no log has an entry, so a candidate can get every vote that no rival has.
 #[test]
-fn the_headline_and_the_steps_agree_with_a_count_of_the_votes() {
-    let mut results = BTreeSet::new();
-    for seed in seeds(300) {
-        let (mut tab, random) = (BrowserTab::open("?election"), &mut Random::new(seed));
-        for turn in 0..40 {
-            match tab.arrows() {
-                arrows if turn > seed % 5 && !arrows.is_empty() && random.pick(&Vec::from_iter(0..12)) > 0 => {
-                    tab.select_arrow(random.pick(&arrows));
-                }
-                _ => tab.time_out(random.pick(&[1, 2, 3, 4, 5])),
-            }
-            let (session, ElectionText { headline, instruction: invitation, .. }) =
-                (tab.page().session().unwrap(), tab.caption());
-            let mut nodes: BTreeMap<_, _> =
-                (0..5).map(|id| (id, session.sim().status(ReplicaId(id)).unwrap())).collect();
-            let steps = tab.page().source().steps().unwrap();
-            assert_eq!(steps.len() as u64, session.position(), "seed {seed}");
-            if let Some((voter, candidate)) = steps.last().unwrap().name.split_once(" voted for ") {
-                assert_eq!(nodes[named(voter).first().unwrap()].voted, named(candidate).pop_first().map(ReplicaId));
-            }
-            let term = nodes.values().map(|status| status.epoch).max().unwrap();
-            nodes.retain(|_, status| status.epoch == term);
-            let with_role = |role| nodes.iter().filter(move |(_, status)| status.role == role).map(|(&id, _)| id);
-            let can_win =
-                |&id: &u8| nodes.values().filter(|status| status.voted.is_some_and(|other| other.0 != id)).count() < 3;
-            let (contenders, losers): (BTreeSet<_>, BTreeSet<_>) = with_role(RoleKind::Candidate).partition(can_win);
-            if let Some(leader) = with_role(RoleKind::Leader).next() {
-                assert_eq!(headline, format!("Node {} is the leader of term {term}.", leader + 1), "seed {seed}");
-                results.insert("won");
-            } else if contenders.is_empty() {
-                assert_eq!(headline, format!("Split vote: no candidate can win term {term}."), "seed {seed}");
-                assert_eq!(invitation.unwrap(), "Select a candidate to make it time out.");
-                results.insert("split");
-            } else if let ([candidate], true) = (&Vec::from_iter(contenders.clone())[..], losers.is_empty()) {
-                let votes = session.sim().votes(ReplicaId(*candidate)).unwrap().granted;
-                assert!(votes.iter().all(|voter| nodes[&voter.0].voted == Some(ReplicaId(*candidate))), "seed {seed}");
-                assert_eq!(headline, format!("Node {} has {} of the 3 votes it needs.", candidate + 1, votes.len()));
-                results.insert("counting");
-            } else {
-                let claimed = (
-                    named(headline.split(" can ").next().unwrap()),
-                    named(headline.split(" but ").nth(1).unwrap_or("")),
-                );
-                assert_eq!(claimed, (contenders, losers), "seed {seed}: {headline}");
-                results.insert("open");
-            }
-        }
-    }
-    assert_eq!(results.len(), 4);
+fn a_lost_vote_matters_only_once_a_majority_is_out_of_reach() {
+    let (headline, explanation) = explanation_after(|tab| {
+        tab.deliver(&[(1, 2)]);
+        tab.drop_arrows(&[(2, 1)]);
+    });
+    assert_eq!(headline, "Node 1 has 1 of the 3 votes it needs.");
+    assert!(explanation.starts_with("Node 2 cannot vote again in this term"), "{explanation}");
+    let (headline, explanation) = explanation_after(|tab| tab.drop_arrows(&[(1, 2), (1, 3), (1, 4)]));
+    assert_eq!(headline, "Node 1 cannot win term 1.");
+    assert!(explanation.starts_with("Too many requests or votes were lost."), "{explanation}");
+}
+
+#[test]
+fn two_of_five_cannot_elect_anyone_and_a_restarted_node_remembers_its_vote() {
+    let crash_three = |tab: &mut BrowserTab| {
+        tab.deliver(&[(1, 2)]);
+        [2, 3, 4].into_iter().for_each(|node| tab.use_on_node(Tool::Crash, node));
+        tab.drop_arrows(&[(2, 1)]);
+    };
+    assert_eq!(explanation_after(crash_three).0, "Only 2 of the 5 nodes are running.");
+    let (_, explanation) = explanation_after(|tab| {
+        crash_three(tab);
+        tab.use_on_node(Tool::Restart, 2);
+    });
+    assert_eq!(explanation, "Node 2 remembers term 1 and its vote for node 1, so it cannot vote twice.");
+}
+
+#[test]
+fn a_win_is_named_although_a_later_term_has_begun() {
+    let (headline, _) = explanation_after(|tab| {
+        tab.deliver(&[(1, 2), (1, 3)]);
+        tab.time_out(2);
+        tab.deliver(&[(3, 1), (2, 1)]);
+    });
+    assert_eq!(headline, "Node 1 is the leader of term 1.");
+}
+
+#[test]
+fn faults_outlast_a_reload_a_link_and_the_move_to_the_sandbox() {
+    let mut tab = contested();
+    tab.drop_arrows(&[(2, 3)]);
+    tab.use_on_node(Tool::Crash, 1);
+    let after_crash = tab.caption();
+    tab.use_on_node(Tool::Restart, 1);
+    let (caption, moment) = (tab.caption(), tab.moment());
+    assert_eq!(BrowserTab::open(&tab.shared()).caption(), caption);
+    assert_eq!(BrowserTab::open(&format!("#{moment}")).moment(), moment);
+    tab.reload();
+    assert_eq!(tab.caption(), caption);
+    tab.send(UNDO);
+    assert_eq!(tab.caption(), after_crash);
 }

@@ -3,6 +3,7 @@ mod attempts;
 mod beats;
 mod bottom_bar;
 mod by_hand;
+mod by_hand_model;
 mod callouts;
 mod clients;
 mod corrections;

@@ -7,6 +7,7 @@ use crate::explain::Question;
 use crate::label;
 use crate::raft::ReplicaSet;
 use crate::report::flights::find_flight;
+use crate::report::narration::defeat::foregone_defeat;
 use crate::report::wording::{self, language};
 use crate::session::Session;
 use crate::sim::{FlightName, Sim, TraceEvent, TraceEventKind};
@@ -42,7 +43,10 @@ pub fn describe(session: &Session, subject: Selected) -> Option<Description> {
     let (sim, terminology) = (session.sim(), wording::words(session));
     let entry_name = |offset| format!("{} {}", capital(terminology.entry), terminology.number(offset));
     let (name, reason) = match subject {
-        Selected::Node(id) => (wording::node(session, id), wording::node_reason(session, id)),
+        Selected::Node(id) => (
+            wording::node(session, id),
+            foregone_defeat(session, id).unwrap_or_else(|| wording::node_reason(session, id)),
+        ),
         Selected::Message(message @ (from, to, ..)) => {
             let summary = find_flight(sim, message)?.message.summary();
             let name = wording::plain(session, &language().pending(&message.into(), Some(&summary)));

@@ -22,7 +22,7 @@ pub struct Badges {
     pub name: Option<String>,
     /// Whether the student chose it as the answer in a lesson.
     pub is_answer: bool,
-    /// The other node that it has voted for, while that term has no leader.
+    /// The other node that it has voted for, while the election is open or the clock stands at its win.
     pub voted_for: Option<ReplicaId>,
     /// The rate of its clock, unless that is normal.
     pub clock_rate_text: Option<String>,
@@ -61,6 +61,20 @@ impl Badges {
         }
     }
 
+    /// Adds what a whiteboard keeps of the election of a term: the node's vote, and its ballot if it was a candidate.
+    #[must_use]
+    pub fn with_election(self, session: &Session, id: ReplicaId, term: u32) -> Self {
+        match vote_in_term(session.sim(), id, term) {
+            Some(candidate) if candidate != id => Self { voted_for: Some(candidate), ..self },
+            Some(_) if self.ballot.is_none() => {
+                let Self { ballot, tally_text, rejections_text, .. } =
+                    Self::of_ballot(session, Ballot::recount(session, id));
+                Self { ballot, tally_text, rejections_text, ..self }
+            }
+            _ => self,
+        }
+    }
+
     /// Badges with nothing but a ballot and its description.
     pub fn of_ballot(session: &Session, ballot: Option<Ballot>) -> Self {
         let describe_voters = |message_id: &str, voters: Option<ReplicaSet>| {
@@ -75,6 +89,11 @@ impl Badges {
             ..Self::default()
         }
     }
+}
+
+/// The vote of a running node that is in this term.
+pub fn vote_in_term(sim: &Sim, id: ReplicaId, term: u32) -> Option<ReplicaId> {
+    sim.replica(id).map(Replica::status).filter(|status| status.epoch == term)?.voted
 }
 
 /// The other node that a node has voted for, while that term has no leader.

@@ -42,17 +42,18 @@ impl Ballot {
             .then(|| Self::new(tally.voters, tally.granted, tally.refused))
     }
 
-    /// The ballot that elected a leader, if that was recent. The replica itself discards its tally when it wins.
-    fn winning(session: &Session, leader: ReplicaId) -> Option<Self> {
-        // Walk back through the steps from its win to the start of its candidacy, and collect the votes that it
-        // counted.
+    /// The ballot of a node's last candidacy, if that was recent. The replica itself discards its tally when it ends.
+    pub fn recount(session: &Session, candidate: ReplicaId) -> Option<Self> {
+        // Walk back through the steps to the start of its candidacy, and collect the votes that it counted. A leader's
+        // count ends with its win.
+        let is_leader = session.sim().status(candidate)?.role == RoleKind::Leader;
         let past_steps = session.traces().rev().skip_while(|&(step, _)| step > session.begun()).map(|(_, trace)| trace);
-        let past_steps = past_steps.skip_while(|trace| !takes_role(trace, leader, RoleKind::Leader));
-        let events = past_steps.take_while(|trace| !takes_role(trace, leader, RoleKind::Candidate)).flatten();
+        let past_steps = past_steps.skip_while(|trace| is_leader && !takes_role(trace, candidate, RoleKind::Leader));
+        let events = past_steps.take_while(|trace| !takes_role(trace, candidate, RoleKind::Candidate)).flatten();
         let responses: Vec<_> = events
             .filter_map(|event| match event.kind {
                 TraceEventKind::Note(note)
-                    if event.replica == leader && note.summary().category == NoteCategory::Count =>
+                    if event.replica == candidate && note.summary().category == NoteCategory::Count =>
                 {
                     note.vote()
                 }
@@ -62,8 +63,13 @@ impl Ballot {
         let senders = |has_granted: bool| {
             responses.iter().filter(move |&&(_, is_granted)| is_granted == has_granted).map(|&(id, _)| id)
         };
-        let voters = session.sim().votes(leader)?.voters;
-        let ballot = Self::new(voters, senders(true).chain([leader]).collect(), senders(false).collect());
+        let voters = session.sim().votes(candidate)?.voters;
+        Some(Self::new(voters, senders(true).chain([candidate]).collect(), senders(false).collect()))
+    }
+
+    /// The ballot that elected a leader.
+    fn winning(session: &Session, leader: ReplicaId) -> Option<Self> {
+        let ballot @ Self { voters, .. } = Self::recount(session, leader)?;
         // The history may not reach back to the start of the election, and the voters may have changed since. So the
         // result is trusted only if it looks like the moment of a win: a majority that one vote fewer could break.
         let is_deciding = |id| !voters.is_majority(ballot.granted.without(ReplicaSet::only(id)));

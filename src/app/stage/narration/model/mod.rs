@@ -17,9 +17,11 @@ use crate::raft::ReplicaSet;
 use crate::report::inputs::as_if_scheduled;
 use crate::report::narration::headline::headline;
 use crate::report::narration::last_event::{describe_last_event, describe_last_task};
+use crate::report::narration::late_message::late_message;
 use crate::report::narration::statement::Statement;
 use crate::report::narration::summary::{Narration, narration_under};
 use crate::report::narration::support::supports;
+use crate::report::narration::winner::unnamed_winner;
 use crate::report::stops::{idle_duration, last_stop};
 use crate::report::wording::{describe, language, phrases};
 use crate::session::Session;
@@ -138,6 +140,12 @@ fn simple_line(run: RunContext<'_>, session: &Session, statement: &Statement, na
     if run.is_after_move() {
         return misdirected_request(session).filter(|_| !run.is_after_round()).unwrap_or(reason);
     }
+    if run.callout.is_none()
+        && !run.playback.is_active()
+        && let Some(sentence) = late_message(session)
+    {
+        return sentence;
+    }
     let supports_headline = supports(session, statement);
     if let Some(sentence) = repeated_outcome(run).filter(|_| supports_headline).or_else(|| missed_delivery(session)) {
         return sentence;
@@ -169,7 +177,11 @@ pub fn narrate(run: RunContext<'_>) -> Option<Narration> {
         let standard_outcome = run.callout.and_then(|callout| callout.standard_outcome.clone()).unwrap_or_default();
         narration.full = phrases(session).join([detailed_line(run, session), standard_outcome.into()]);
     } else if run.is_sandbox() && !run.view_state.is_protocol_view {
-        narration.brief = simple_line(run, session, &statement, &narration);
+        let line = simple_line(run, session, &statement, &narration);
+        narration.brief = match unnamed_winner(session, &statement) {
+            Some(winner) => phrases(session).join([winner, line]),
+            None => line,
+        };
         narration.full = Sentence::default();
     }
     if let Some(Answer { headline, explanation, lesson }) = question_answer(run) {

@@ -63,7 +63,7 @@ impl Answer {
                 return Some(statement.into());
             }
             Milestone::Defeated { nodes, campaign, cause, .. } => {
-                let defeat = leadership::defeat(session, nodes, campaign, cause);
+                let defeat = leadership::defeat(session, session.begun(), nodes, campaign, cause);
                 (defeat.text, if defeat.reason.is_empty() { describe_deciding_event(session) } else { defeat.reason })
             }
             _ => return None,

@@ -13,6 +13,8 @@ pub enum NodeTool {
     Read,
     Crash,
     Partition,
+    /// Applies to a message. The [election by hand](crate::app::stage::election) has no card that would offer it.
+    Drop,
     /// Any other kind of action on one node.
     OnNode(Tool),
 }

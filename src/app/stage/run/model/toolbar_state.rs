@@ -10,7 +10,7 @@ use crate::explain::is_running;
 use crate::label;
 use crate::lesson::challenge::Tool;
 use crate::lesson::story::leaders;
-use crate::raft::{ReplicaId, ReplicaSet};
+use crate::raft::{ReplicaId, ReplicaSet, Traffic};
 use crate::report::wording;
 use crate::session::Session;
 
@@ -44,6 +44,7 @@ impl RunContext<'_> {
             NodeTool::OnNode(Tool::Restart) => sim.replica(id).is_none(),
             NodeTool::Crash => sim.replica(id).is_some(),
             NodeTool::Read => is_running(sim, id),
+            NodeTool::Drop => false,
             NodeTool::Write | NodeTool::Partition | NodeTool::OnNode(_) => true,
         };
         sim.ids().filter(|id| !is_target(id)).collect()
@@ -59,6 +60,7 @@ impl RunContext<'_> {
             NodeTool::Write => label!("toolbar-hint-write"),
             NodeTool::Read => label!("toolbar-hint-read"),
             NodeTool::Crash => label!("toolbar-hint-crash"),
+            NodeTool::Drop => label!("toolbar-hint-drop"),
             NodeTool::Partition if toolbar.picked_nodes.is_empty() => label!("toolbar-hint-partition"),
             NodeTool::Partition => wording::plain(
                 session,
@@ -74,6 +76,8 @@ impl RunContext<'_> {
         let sim = session.sim();
         let is_up = |id| sim.replica(id).is_some();
         let can_time_out = |id| !sim.is_paused(id) && sim.campaign(id).is_some();
+        let has_vote_in_flight =
+            || sim.flights().any(|(_, flight)| flight.message.summary().traffic() == Traffic::Votes);
         let is_direct_write = msg == ToolbarMsg::Use(NodeTool::Write) && self.acts_on_picture();
         let is_read = msg == ToolbarMsg::Use(NodeTool::Read);
         let is_direct_read = is_read && self.acts_on_picture();
@@ -89,6 +93,7 @@ impl RunContext<'_> {
             ToolbarMsg::Use(NodeTool::Crash) if !sim.ids().any(is_up) => "toolbar-all-down",
             ToolbarMsg::Use(NodeTool::Partition) if sim.replicas() == 1 => "toolbar-one-node",
             ToolbarMsg::DeliverAll | ToolbarMsg::DropAll if sim.flights().next().is_none() => "toolbar-no-messages",
+            ToolbarMsg::Use(NodeTool::Drop) if !has_vote_in_flight() => "toolbar-no-arrows",
             ToolbarMsg::DeliverAll if !Bulk::DeliverUntilIdle.can_act(sim) => "toolbar-messages-wait",
             ToolbarMsg::AddNode => return addition::obstacle(session),
             ToolbarMsg::AddSpareNode => return addition::obstacle_to_start(session),

@@ -17,7 +17,7 @@ use crate::raft::Family;
 use crate::report::wording::language;
 use yew::prelude::*;
 
-fn action_buttons(run: RunContext<'_>, buttons: &[ToolButton], on_effect: &Callback<Effect>) -> Html {
+pub fn action_buttons(run: RunContext<'_>, buttons: &[ToolButton], on_effect: &Callback<Effect>) -> Html {
     let render_button = |ToolButton { name, text, effect, fold }| {
         let is_active = matches!(effect, Effect::Toolbar(ToolbarMsg::Use(tool)) if run.toolbar.tool() == Some(tool));
         let unavailable = matches!(effect, Effect::Toolbar(msg) if run.is_unavailable(msg));

@@ -18,19 +18,35 @@ pub struct HintProps {
     pub send: Callback<ToolbarMsg>,
 }
 
+#[derive(PartialEq, Eq, Properties)]
+pub struct ToolFocusProps {
+    pub pending_tool: Option<NodeTool>,
+}
+
+/// An action that was started by keyboard moves the focus to its targets, and back to its button when it ends.
 #[component]
-pub fn Hint(HintProps { text, pending_tool, can_split, election_presets, send }: &HintProps) -> Html {
-    // An action that was started by keyboard moves the focus to the nodes, and back to its button when it ends.
+pub fn ToolFocus(ToolFocusProps { pending_tool }: &ToolFocusProps) -> Html {
     use_effect_with(*pending_tool, |&pending_tool| {
         let focused_button = pending_tool.and_then(|_| gloo_utils::document().query_selector(".tools :focus").ok()?);
         if focused_button.is_some() {
-            browser::focus_first(".stage .nodes [role=button]");
+            let is_for_message = pending_tool == Some(NodeTool::Drop);
+            browser::focus_first(if is_for_message {
+                ".stage .message[tabindex='0']"
+            } else {
+                ".stage .nodes [role=button]"
+            });
         }
         move || focused_button.iter().for_each(browser::focus)
     });
+    Html::default()
+}
+
+#[component]
+pub fn Hint(HintProps { text, pending_tool, can_split, election_presets, send }: &HintProps) -> Html {
     let dismiss_label = if pending_tool.is_some() { label!("page-cancel") } else { label!("panel-close") };
     html! {
         <div class="toolbar-hint">
+            <ToolFocus pending_tool={*pending_tool} />
             <p data-announce="true">{ text.clone().unwrap_or_default() }</p>
             if *pending_tool == Some(NodeTool::Partition) {
                 <Button kind={ButtonKind::Primary} disabled={!can_split} onclick={send.reform(|_| ToolbarMsg::Split)}>

@@ -2,6 +2,6 @@
 
 pub mod action;
 pub mod bar;
-mod hint;
+pub mod hint;
 pub mod menu;
 mod setup;

@@ -34,7 +34,7 @@ fn names_extension(text: &str) -> bool {
 
 #[test]
 fn no_problem_cites_an_extension() {
-    assert!(names_extension(&crate::label!("rule-raft-majority-votes")));
+    assert!(names_extension(&crate::label!("clause-joint")));
     for kind in Kind::SINGLE_QUESTION.into_iter().chain([Kind::Node]) {
         for seed in crate::seeds::sample(0..super::seeds()).chain([324]) {
             let mut attempt = Attempt::new(Problem::generate(kind, seed).unwrap());

@@ -125,7 +125,7 @@ fn a_tie_is_described_by_its_election_and_not_by_the_delays_that_arrange_it() {
         let mut sandbox = healthy(family);
         sandbox.visit.send(Effect::Toolbar(ToolbarMsg::Tie));
         assert!(sandbox.headline().ends_with("are candidates."), "{}", sandbox.headline());
-        assert_eq!(sandbox.line(), "Each needs 3 votes to win.");
+        assert_eq!(sandbox.line(), "Each needs 3 votes in all.");
     }
 }
 

@@ -3,6 +3,7 @@
 mod clients;
 mod collisions;
 mod comparing;
+mod election_accounts;
 mod every_action;
 mod fair_faults;
 mod first_hour;

@@ -93,7 +93,7 @@ fn a_failover_ends_without_the_rule_on_earlier_terms() {
 fn a_defeat_is_announced_once_the_votes_show_it() {
     let mut sandbox = Sandbox::elected(Family::Classic);
     sandbox.click("Crash, 5, Write, Deliver all, Restart, 5, Force timeout, 5");
-    assert_eq!(sandbox.text(), "Node 5 is a candidate with 1 vote. It needs 3 to win.");
+    assert_eq!(sandbox.text(), "Node 5 is a candidate with 1 vote. It needs 3 in all.");
     sandbox.click("Deliver all");
     assert_eq!(sandbox.text(), "Node 5 cannot win term 2. Too many voters have more up-to-date logs.");
 
@@ -226,7 +226,12 @@ fn a_moment_has_one_headline_one_sentence_and_one_subject() {
         for _ in 0..25 {
             sandbox.click_at_random(random);
             let (headline, line) = (sandbox.headline(), sandbox.line());
-            assert!(sentence_count(&headline) == 1 && sentence_count(&line) <= 1, "seed {seed}: {headline} {line}");
+            // At the moment of a win, the winner's name may come first.
+            let reason = line
+                .split_once(" is the new leader. ")
+                .or(line.split_once(" is the leader. "))
+                .map_or(&*line, |(_, reason)| reason);
+            assert!(sentence_count(&headline) == 1 && sentence_count(reason) <= 1, "seed {seed}: {headline} {line}");
             assert_ne!(headline, line, "seed {seed}");
             let expected_topic = [
                 (" is committed", Topic::Commit),

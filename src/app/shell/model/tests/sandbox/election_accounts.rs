@@ -154,7 +154,7 @@ fn random_elections_leave_no_gap_in_their_account() {
                 0 => sandbox.click(&format!("Force timeout, {}, Cancel", random.pick(&[1, 2, 3, 4, 5]))),
                 1 => sandbox.click("Step"),
                 2..=4 if !between_nodes.is_empty() => {
-                    sandbox.deliver_and_audit(random.pick(&between_nodes), &mut audit)
+                    sandbox.deliver_and_audit(random.pick(&between_nodes), &mut audit);
                 }
                 _ => sandbox.click_at_random(random),
             }

@@ -13,6 +13,8 @@ const SAME_SPOT_PX = 24;
 const CONTROL = "a, button, input, select, textarea, label, summary, [role=button], [role=slider]";
 /** These stay the same control when their text changes. */
 const RELABELLED = ".undo, .play, .play-pause, [role=slider]";
+/** A double click on one of these is a single press. In an election by hand, a second one would start another term. */
+const UNREPEATED = ".by-hand .node";
 
 /** @typedef {{ control: Element | null, meaning: string }} Aim */
 
@@ -51,7 +53,7 @@ export function guardDoubleClicks(root) {
   }, true);
 
   /** @param {MouseEvent} event */
-  const hitsNewControl = (event) => {
+  const isStraySecondHalf = (event) => {
     // Android also counts two taps on neighbouring controls as a double tap.
     if (!previous || Math.hypot(event.x - previous.x, event.y - previous.y) >= SAME_SPOT_PX) return false;
     // The system counts a mouse's clicks, by the speed that its user has set.
@@ -59,14 +61,14 @@ export function guardDoubleClicks(root) {
     const isSecondHalf = isTap ? previous.isTap && performance.now() - previous.atMs < (isCounted ? COUNTED_TAP_MS : DOUBLE_TAP_MS) : isCounted;
     if (!isSecondHalf) return false;
     const { control, meaning } = aimOf(event, root);
-    return control !== previous.control || meaning !== previous.meaning;
+    return control !== previous.control || meaning !== previous.meaning || Boolean(control?.matches(UNREPEATED));
   };
 
   /** @param {MouseEvent} event */
   const guard = (event) => {
     // The keyboard and scripts click with a count of 0.
     if (event.detail === 0) return;
-    if (hitsNewControl(event)) {
+    if (isStraySecondHalf(event)) {
       event.preventDefault();
       event.stopImmediatePropagation();
     } else if (event.type === "click") {

@@ -43,15 +43,9 @@ pub fn Node(props: &NodeProps) -> Html {
     let (role_word, has_timer, timer_radius) = (node.state_word, node.timer.is_some(), measures.timer_radius);
     let has_words = layout.sizes.has_words();
     let selection = Selected::Node(node.id);
-    let onclick = Callback::from({
-        let on_press = on_press.clone();
-        move |event: MouseEvent| {
-            event.stop_propagation();
-            // A double click is one selection. In an election by hand, a second one would start another term.
-            if event.detail() < 2 {
-                on_press.emit(ClusterInput::Select(selection));
-            }
-        }
+    let onclick = on_press.reform(move |event: MouseEvent| {
+        event.stop_propagation();
+        ClusterInput::Select(selection)
     });
     let outline = shape(node.role, if has_timer { timer_radius + radius * 0.14 } else { radius * 1.13 });
     let class = classes!(

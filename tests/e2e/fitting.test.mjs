@@ -12,7 +12,7 @@ const LAPTOP = { width: 1366, height: 650 };
 /** @param {{ width: number, height: number }} viewport */
 const still = (viewport) => ({ viewport, reducedMotion: "reduce" });
 
-test("a presentation has the entries and the timeline of a laptop, and lists only the current step", async (t) => {
+test("a presentation has the entries and the timeline of a laptop, and lists the steps that fit", async (t) => {
   const sights = [];
   for (const [url, viewport] of [["", LAPTOP], ["?projector", { width: 1920, height: 1080 }]]) {
     const page = await visit(t, url, still(viewport));
@@ -31,7 +31,7 @@ test("a presentation has the entries and the timeline of a laptop, and lists onl
   }
   const [laptop, projector] = sights;
   assert.ok(projector.entries >= laptop.entries && projector.timeline >= laptop.timeline, JSON.stringify(sights));
-  assert.equal(projector.steps, 1);
+  assert.ok(projector.steps > 1, JSON.stringify(sights));
 });
 
 test("no row of the steps is cut, however high the rows and the list are and wherever it is scrolled", async (t) => {

@@ -9,7 +9,7 @@ use crate::nodes::{ANY_NODE, id};
 use crate::script::{Script, claim};
 use raftwerk::internal::decision::{Decision, Outcome, leader_rejecting_change};
 use raftwerk::internal::explain::{Change, change};
-use raftwerk::internal::lesson::beat::{Beat, Fact, NodeNote, TaskMark};
+use raftwerk::internal::lesson::beat::{Beat, Fact, NodeNote, TaskMark, TestStep};
 use raftwerk::raft::checks::RuleName;
 
 impl Script {
@@ -112,6 +112,8 @@ pub trait Marks {
     fn with_playback_pause(&self) -> Beat;
     /// The same beat, at which the reader can run the node's next task.
     fn inviting_next_task(&self) -> Beat;
+    /// The same beat, which marks a step of the test beside the executor's queue.
+    fn marking_test_step(&self, step: TestStep) -> Beat;
 }
 
 impl Marks for Beat {
@@ -147,5 +149,9 @@ impl Marks for Beat {
 
     fn inviting_next_task(&self) -> Beat {
         Self { invites_task: true, ..self.clone() }
+    }
+
+    fn marking_test_step(&self, step: TestStep) -> Beat {
+        Self { test_step: Some(step), ..self.clone() }
     }
 }

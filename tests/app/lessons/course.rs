@@ -18,7 +18,7 @@ fn the_next_lesson_follows_the_course_and_then_the_electives() {
         all.iter()
             .map(|lesson| &lesson.name)
             .skip_while(|&name| name != path::KRAFT_LESSONS[0])
-            .take(5)
+            .take(path::KRAFT_LESSONS.len())
             .eq(path::KRAFT_LESSONS)
     );
     let mut paths: Vec<_> = all.iter().map(|lesson| lesson.topic).collect();

@@ -34,6 +34,9 @@ pub struct Beat {
     /// Whether the sentence asks the reader to run the node's next task.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub invites_task: bool,
+    /// The step of a test that the sentence stands for. The executor's picture then shows that test.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub test_step: Option<TestStep>,
     /// Set if the sentence describes a movement, and so appears as that starts. Any other appears after the event.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub movement: Option<Movement>,
@@ -93,6 +96,17 @@ pub enum TaskMark {
     PollListeners,
     FetchTimeout,
     ShutdownTimeout,
+}
+
+/// A step in the test of a timeout against a mock executor.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum TestStep {
+    CreateClock,
+    ScheduleTimeout,
+    FindNothingDue,
+    ExpireTimeout,
+    HandleResponse,
 }
 
 /// The beats of a chapter.

@@ -37,5 +37,5 @@ pub fn steps_after(name: &str) -> Option<&'static [&'static str]> {
 }
 
 /// The course *From Raft to KRaft*. Each of these lessons names the following one as its next.
-pub const KRAFT_LESSONS: [&str; 5] =
-    ["who-asks-whom", "kraft-election", "kraft-log-repair", "kraft-resignation", "event-executor"];
+pub const KRAFT_LESSONS: [&str; 6] =
+    ["who-asks-whom", "kraft-election", "kraft-log-repair", "kraft-resignation", "event-executor", "graceful-shutdown"];

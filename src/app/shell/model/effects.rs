@@ -8,6 +8,7 @@ use crate::app::common::model::environment::PageEnvironment;
 use crate::app::common::model::fields::Fields;
 use crate::app::common::model::preferences::Preference;
 use crate::app::stage::election::model::{ElectionInput, restart};
+use crate::app::stage::playback::model::next_task::TaskGoal;
 use crate::app::stage::playback::model::player::PlaybackMsg;
 use crate::app::stage::playback::model::round::Round;
 use crate::app::stage::run::model::branch_message::BranchMsg;
@@ -54,7 +55,11 @@ impl Page {
                 (PlaybackMsg::Pace(pace), Some(_)) => self.playback.set_pace(pace),
                 (msg, Some(imported_logs)) => imported_logs.move_time(msg),
             },
-            Effect::RunNextTask(node) => self.control().run_next_task(node, environment),
+            Effect::RunNextTask(node) => self.control().run_tasks(node, TaskGoal::Next, environment),
+            Effect::RunToFirstElection(node) => {
+                self.protocol_view.task_node = Some(node);
+                self.control().run_tasks(node, TaskGoal::FirstElection, environment);
+            }
             Effect::ShowTasks(node) => self.protocol_view.task_node = Some(node),
             Effect::Runs(msg) => self.open(msg, environment),
             Effect::OpenExample(link) => self.open_example(link, environment),

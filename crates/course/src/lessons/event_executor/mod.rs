@@ -10,6 +10,7 @@
 mod challenge;
 
 use crate::prelude::*;
+use raftwerk::internal::lesson::beat::TestStep;
 use raftwerk::raft::{ExecutorMode, TaskKind, Timer, TimerKind};
 use raftwerk::sim::{TraceEvent, TraceEventKind};
 
@@ -63,6 +64,8 @@ fn fail_over(script: &mut Script) -> Result<[Beat; 3], String> {
     // A response in flight would still move a fetch timeout that the student is about to read.
     script.await_all_messages();
     let leader_crashed = script.beat_now();
+    let now_us = script.session.sim().now_us();
+    claim(script.tasks(2).iter().all(|&(due_us, _)| due_us > now_us), "node 2 has no task due")?;
     script.run_until("node 2's timeout", |script| script.role(2) == Some(RoleKind::Prospective))?;
     Ok([leader_crashed, script.beat_now().marking_nodes(&[2]), script.await_win(2)?])
 }
@@ -168,13 +171,23 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
             .in_run(1)
             .on_screen("executor")
             .opening_beats(&[
-                leader_crashed.marking_nodes(&[1]),
-                leader_crashed.marking_nodes(&[2]).marking_task(TaskMark::FetchTimeout).with_playback_pause(),
-                leader_crashed.marking_nodes(&[2]),
+                leader_crashed.marking_nodes(&[1]).marking_test_step(TestStep::CreateClock),
+                leader_crashed
+                    .marking_nodes(&[2])
+                    .marking_task(TaskMark::FetchTimeout)
+                    .marking_test_step(TestStep::ScheduleTimeout)
+                    .with_playback_pause(),
+                leader_crashed.marking_nodes(&[2]).marking_test_step(TestStep::FindNothingDue),
             ])
             .answer_beats(&[
-                timeout.marking_task(TaskMark::FetchTimeout).showing(every(Message::VoteRequest).from(2)),
-                successor_elected.marking_task(TaskMark::Message).showing(one(Message::GrantedVote).from(3).to(2)),
+                timeout
+                    .marking_task(TaskMark::FetchTimeout)
+                    .marking_test_step(TestStep::ExpireTimeout)
+                    .showing(every(Message::VoteRequest).from(2)),
+                successor_elected
+                    .marking_task(TaskMark::Message)
+                    .marking_test_step(TestStep::HandleResponse)
+                    .showing(one(Message::GrantedVote).from(3).to(2)),
             ])
             .follow_up_beat(successor_elected.marking_nodes(&[3])),
         Chapter::text().in_run(1).on_screen("modes").opening_beats(&[record_fetched]),

@@ -73,7 +73,8 @@ impl Sim {
 
     /// The election timers of the voters that are running and not paused, earliest first. Each comes with its deadline
     /// in global microseconds and its node.
-    pub(super) fn election_timers(&self) -> Vec<(u64, ReplicaId, Timer)> {
+    #[must_use]
+    pub fn election_timers(&self) -> Vec<(u64, ReplicaId, Timer)> {
         let timer = |id: ReplicaId| {
             let client = self.raft_client(id).filter(|_| !self.is_paused(id))?;
             let timer = client.replica().campaigns_on()?;

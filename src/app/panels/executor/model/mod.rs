@@ -4,7 +4,7 @@
 #[cfg(test)]
 mod tests;
 
-use crate::app::panels::executor::view::history::recent_events;
+use crate::app::panels::executor::view::history::{interrupted_state, recent_events};
 use crate::app::panels::executor::view::other_mode::{EVENTS_MAX, Mirror};
 use crate::app::panels::executor::view::queues::ExecutorSnapshot;
 use crate::label;
@@ -40,6 +40,8 @@ impl ModeComparison {
         is_comparing: bool,
     ) -> (Vec<ExecutorSnapshot>, Option<String>) {
         let trace = if sim_before.is_some() { session.last_step() } else { &[] };
+        let interrupted_sim = interrupted_state(session, session.begun());
+        let sim_before = interrupted_sim.as_ref().or(sim_before);
         let mut run_executors = ExecutorSnapshot::new(session, session.sim(), sim_before, trace);
         run_executors.history = recent_events(session);
         match &self.other_mode {

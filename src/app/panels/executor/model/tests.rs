@@ -3,9 +3,9 @@ use crate::app::common::view::replay::Transition;
 use crate::app::panels::disks::model::{DiskOperation, actions};
 use crate::app::panels::executor::view::list::{Row, TaskList, TaskState};
 use crate::app::panels::executor::view::picture::{Focus, Picture, Subject};
-use crate::app::stage::playback::model::next_task::TaskMoves;
+use crate::app::stage::playback::model::next_task::{TaskGoal, TaskMoves};
 use crate::explain::explain;
-use crate::raft::{ExecutorMode, Family, Fault, ProtocolSettings, ReplicaId, RoleKind, Rpc, TaskKind};
+use crate::raft::{ExecutorMode, Family, Fault, ProtocolSettings, ReplicaId, RoleKind, Rpc, TaskKind, TimerKind};
 use crate::report::narration::summary::narration;
 use crate::report::wording;
 use crate::scenario::Run;
@@ -92,13 +92,73 @@ fn the_listed_tasks_run_in_the_listed_order_and_cancelled_ones_never_do() {
 }
 
 #[test]
+fn a_task_leaves_the_list_only_by_running_or_by_being_shown_as_cancelled() {
+    let [replaced_count, cancelled_count] = [Cell::new(0), Cell::new(0)];
+    random_runs(|session, node, context| {
+        // Unlike a copy, a replay has the whole trace of an unfinished event.
+        let [mut stepped, mut crashed] = [(); 2].map(|()| Session::from_run(session.detached().run()).unwrap());
+        let crash = Command::Crash { replica: node, keep_unflushed: false };
+        let has_crashed = crashed.act(crash).is_ok();
+        assert!(stepped.step_task(), "{context}");
+        for moved in [Some(stepped), has_crashed.then_some(crashed)].iter().flatten() {
+            for node in session.sim().ids() {
+                let (old, new) = (list(session, node), list(moved, node));
+                let has = |rows: &[Row], task: &Row| rows.iter().any(|row| row.number == task.number);
+                assert!(new.cancelled.iter().all(|task| !has(&new.past, task)), "{context}: {new:?}");
+                let last_message = new.past.last().and_then(|row| row.message.as_ref());
+                // A response answers one request.
+                let mut is_answer_unused = last_message.is_some_and(|name| name.ends_with("response"));
+                for task in old.waiting.iter().filter(|task| !has(&new.waiting, task) && !has(&new.past, task)) {
+                    let replaces_task = |row: &Row| row.kind == task.kind && row.summary.contains("replaces");
+                    if has(&new.cancelled, task) {
+                        cancelled_count.update(|count| count + 1);
+                    } else if new.waiting.iter().any(replaces_task) {
+                        replaced_count.update(|count| count + 1);
+                    } else if task.is_timer(TimerKind::Request) && is_answer_unused {
+                        is_answer_unused = false;
+                    } else {
+                        let is_woken_poll = task.kind == TaskKind::Poll && moved.sim().replica(node).is_some();
+                        assert!(is_woken_poll, "{context}: {task:?} has vanished from {new:?}");
+                    }
+                }
+            }
+        }
+    });
+    assert!(replaced_count.get() > 10 && cancelled_count.get() > 10);
+}
+
+#[test]
+fn the_task_that_a_win_queues_is_shown_as_replaced() {
+    for (family, name) in [(Family::Classic, "heartbeat"), (Family::KRaft, "BeginQuorumEpoch round")] {
+        let mut session = cluster(family, ExecutorMode::SeparateEvents, 0);
+        while session.leader().is_none() && session.step_task() {}
+        let (leader, _) = session.leader().unwrap();
+        let row = |session: &Session| list(session, leader).waiting.into_iter().find(|row| row.name == name).unwrap();
+        assert_eq!(row(&session).time, "due now");
+        assert!(session.step_task());
+        assert_eq!(row(&session).summary, "Just reset. It replaces a cancelled task.");
+    }
+}
+
+#[test]
+fn a_fetch_to_the_node_itself_says_what_it_is_for() {
+    let (mut session, node) = (cluster(Family::KRaft, ExecutorMode::SeparateEvents, 0), ReplicaId(0));
+    let is_to_itself = |row: &Row| row.summary.contains("Sent Fetch to itself");
+    let row = (0..100).find_map(|_| {
+        TaskMoves::default().run(&mut session, node, TaskGoal::Next).unwrap();
+        list(&session, node).past.pop().filter(is_to_itself)
+    });
+    assert!(row.unwrap().summary.contains("To find the leader"));
+}
+
+#[test]
 fn a_press_runs_one_task_whose_row_says_what_changed() {
     random_runs(|session, node, context| {
         let before = session.sim();
         let Some(old_client) = before.raft_client(node) else { return };
         let mut moved = session.detached();
         let mut moves = TaskMoves::default();
-        moves.run_next(&mut moved, node).expect(context);
+        moves.run(&mut moved, node, TaskGoal::Next).expect(context);
         let new_client = moved.sim().raft_client(node).unwrap();
         let [(_, old_count), (_, new_count)] = [old_client, new_client].map(|client| client.executor().counters());
         assert_eq!(new_count, old_count + 1, "{context}");
@@ -132,7 +192,7 @@ fn the_past_rows_survive_a_cancellation_its_undo_and_a_link() {
     let node = ReplicaId(0);
     let mut session = cluster(Family::Classic.other(), ExecutorMode::SeparateEvents, 0);
     for press in 0..30 {
-        TaskMoves::default().run_next(&mut session, node).unwrap();
+        TaskMoves::default().run(&mut session, node, TaskGoal::Next).unwrap();
         let TaskList { past, waiting, .. } = list(&session, node);
         assert_eq!(list(&Session::from_run(session.run()).unwrap(), node).past, past, "press {press}");
         let number = waiting.last().unwrap().number.try_into().unwrap();

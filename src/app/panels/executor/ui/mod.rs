@@ -2,3 +2,4 @@
 
 mod list;
 pub mod panel;
+mod test_lines;

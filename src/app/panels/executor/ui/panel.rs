@@ -2,13 +2,14 @@
 //! next task, and cancel a task or make it fail.
 
 use super::list::TaskQueue;
+use super::test_lines::test_lines;
 use crate::app::common::ui::address;
 use crate::app::common::ui::button::{Button, ButtonKind};
 use crate::app::common::ui::controls::{click_handler, segmented_control};
 use crate::app::common::ui::select::Select;
 use crate::app::panels::executor::view::picture::{Picture, Subject};
 use crate::app::stage::cluster::view::arrows::DETAILED_NODES_MAX;
-use crate::app::stage::playback::model::next_task::can_run_task;
+use crate::app::stage::playback::model::next_task::{can_run_task, first_campaigner};
 use crate::app::stage::run::model::context::RunContext;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::protocol_view::{Pane, ProtocolMsg};
@@ -45,6 +46,9 @@ pub fn executor_panel(
         && !run.has_open_question()
         && !is_challenge
         && run.session.is_some_and(|session| can_run_task(session, picture.node));
+    let campaigner = run.session.and_then(first_campaigner).filter(|_| can_run && !is_lesson);
+    let has_test = passage.is_some_and(|passage| passage.beats.iter().any(|beat| beat.test_step.is_some()));
+    let test_step = passage.and_then(|passage| passage.beat().test_step);
     let other_pane = if compares_designs { Pane::Executor } else { Pane::Modes };
     let queue = |index: usize| {
         let on_effect = (!is_lesson).then(|| on_effect.clone());
@@ -64,7 +68,12 @@ pub fn executor_panel(
             >
                 { for (0..picture.lists.len()).map(queue) }
             </div>
-            <div class="executor-tools">
+            if has_test && !compares_designs {
+                { test_lines(test_step) }
+            }
+            <div
+                class="executor-tools"
+            >
                 if !is_lesson || has_invitation {
                     <Button
                         kind={ButtonKind::primary_if(!is_lesson)}
@@ -72,6 +81,11 @@ pub fn executor_panel(
                         onclick={can_run.then(|| click_handler(Effect::RunNextTask(picture.node), on_effect))}
                     >
                         { picture.run_label.clone() }
+                    </Button>
+                }
+                if let Some(node) = campaigner {
+                    <Button onclick={click_handler(Effect::RunToFirstElection(node), on_effect)}>
+                        { label!("executor-run-to-election") }
                     </Button>
                 }
                 if !is_lesson {
@@ -82,9 +96,17 @@ pub fn executor_panel(
             </div>
             if !is_lesson {
                 <p class="hint">
+                    if !compares_designs {
+                        { label!("executor-mock-clock") }
+                        { " " }
+                    }
                     { label!("executor-proposal") }
                     { " " }
-                    <a href={address::of_lesson("event-executor")}>{ label!("executor-lesson") }</a>
+                    <a
+                        href={address::of_lesson("event-executor")}
+                    >
+                        { label!("executor-lesson") }
+                    </a>
                 </p>
             }
         </div>

@@ -3,14 +3,14 @@
 use crate::raft::{AnyKind, MessageSummary, ReplicaId, TaskKind};
 use crate::report::rpc::MessageId;
 use crate::session::Session;
-use crate::sim::{Command, TraceEvent, TraceEventKind, client_number};
+use crate::sim::{Command, Sim, TraceEvent, TraceEventKind, client_number};
 
 /// About how many trace events are searched for the tasks that a node has run.
 pub const HISTORY_EVENTS_MAX: usize = 4_000;
 
 /// If an action interrupted the step that ends at `position`, the step's trace has only that action. This replays the
-/// tasks that ran before it.
-fn interrupted_events(session: &Session, position: u64) -> Option<Vec<TraceEvent>> {
+/// tasks that ran before it, and returns the cluster as the action found it.
+pub fn interrupted_state(session: &Session, position: u64) -> Option<Sim> {
     let actions = session.commands();
     let action = actions[actions.binary_search_by_key(&position, |action| action.step + 1).ok()?];
     if action.tasks == 0 || position > session.position() {
@@ -20,7 +20,7 @@ fn interrupted_events(session: &Session, position: u64) -> Option<Vec<TraceEvent
     for _ in 0..action.tasks {
         sim.step_task();
     }
-    Some(sim.last_step().to_vec())
+    Some(sim)
 }
 
 /// The run's recent trace events, up to its current moment.
@@ -28,7 +28,9 @@ pub fn recent_events(session: &Session) -> Vec<TraceEvent> {
     let mut events = Vec::new();
     for (position, trace) in session.traces().rev().skip_while(|&(position, _)| position > session.begun()) {
         events.extend(trace.iter().rev());
-        events.extend(interrupted_events(session, position).into_iter().flatten().rev());
+        if let Some(sim) = interrupted_state(session, position) {
+            events.extend(sim.last_step().iter().rev());
+        }
         if events.len() >= HISTORY_EVENTS_MAX {
             break;
         }

@@ -5,7 +5,7 @@ use super::queues::{ExecutorSnapshot, NodeExecutor, Task, task_name};
 use super::summary::{describe_task, message_name, peer_name, time_between};
 use crate::app::common::view::halt::halt_reason;
 use crate::label;
-use crate::raft::{ExecutorMode, TaskKind, TimerKind};
+use crate::raft::{ExecutorMode, ReplicaId, TaskKind, Timer, TimerKind, Verdict};
 use crate::report::rpc::MessageNamer;
 use crate::report::wording::language;
 use crate::session::Session;
@@ -131,7 +131,19 @@ impl ListReader<'_> {
         Row { time, ..self.row(task, kind, state, history.take_message(kind, task.due_us)) }
     }
 
-    fn cancelled_rows(&self) -> Vec<Row> {
+    /// Whether a task of the current event has handled a response from this peer.
+    fn has_handled_response(&self, history: &NodeHistory<'_>, peer: Option<ReplicaId>) -> bool {
+        let is_current = |task: &&PastTask<'_>| {
+            self.snapshot.trace.iter().any(|event| {
+                event.replica == task.node
+                    && matches!(event.kind, TraceEventKind::Task { number, .. } if number == task.number)
+            })
+        };
+        let mut messages = history.tasks.iter().rev().take_while(is_current).filter_map(|task| task.message);
+        messages.any(|message| Some(message.from) == peer && message.summary.verdict != Verdict::Request)
+    }
+
+    fn cancelled_rows(&self, history: &NodeHistory<'_>) -> Vec<Row> {
         let NodeExecutor { queues, kinds, is_stopped, .. } = self.executor;
         let mut events = self.snapshot.trace.iter();
         let is_by_user = events.any(|event| matches!(event.kind, TraceEventKind::Command(Command::Cancel { .. })));
@@ -145,7 +157,11 @@ impl ListReader<'_> {
         });
         // Every response cancels a request timeout. The simulator also cancels a poll to end its wait, whereas a real
         // poll would just wake up.
-        let is_routine = |row: &Row| row.is_timer(TimerKind::Request) || row.kind == TaskKind::Poll && !is_stopped;
+        let is_routine = |row: &Row| match row.kind {
+            TaskKind::Timer(Timer { kind: TimerKind::Request, peer }) => self.has_handled_response(history, peer),
+            TaskKind::Poll => !is_stopped,
+            _ => false,
+        };
         rows.filter(|row| is_by_user || !is_routine(row)).collect()
     }
 
@@ -193,11 +209,11 @@ impl ListReader<'_> {
         }
         let queue = queues.ready.iter().chain(&queues.scheduled);
         let mut waiting: Vec<Row> = queue.map(|task| self.waiting_row(task, &mut history)).collect();
-        let mut cancelled = self.cancelled_rows();
+        let mut cancelled = self.cancelled_rows(&history);
         // A timer that was reset would otherwise be listed as both waiting and cancelled.
         for row in waiting.iter_mut().filter(|row| matches!(row.kind, TaskKind::Timer(_))) {
-            if let Some(index) = cancelled.iter().position(|cancelled_row| cancelled_row.kind == row.kind) {
-                cancelled.remove(index);
+            if cancelled.iter().any(|cancelled_row| cancelled_row.kind == row.kind) {
+                cancelled.retain(|cancelled_row| cancelled_row.kind != row.kind);
                 row.summary = label!("executor-timer-reset");
             }
         }

@@ -7,3 +7,4 @@ pub mod picture;
 mod polling_thread;
 pub mod queues;
 mod summary;
+pub mod timeout_test;

@@ -21,7 +21,7 @@ pub struct Task {
 pub struct Queues {
     pub ready: Vec<Task>,
     pub scheduled: Vec<Task>,
-    /// The tasks that were waiting before the current event, and were removed without running.
+    /// The tasks that were waiting before some task of the current event, and were removed without running.
     pub cancelled: Vec<Task>,
     /// The number of tasks run since the node started.
     pub count: u64,
@@ -62,11 +62,40 @@ pub(crate) struct ExecutorSnapshot {
     pub history: Vec<TraceEvent>,
 }
 
-/// Reads the queues after one event. `sim_before` is the state before it, which reveals the cancelled tasks.
+/// The deadline, the number and the kind of a task.
+type QueuedTask = (u64, u64, TaskKind);
+
+/// Every task that waited on a node's executor before one of the tasks in `trace`, by node and number. One task can
+/// queue another that the next one cancels, so the queues before the whole event are not enough.
+fn tasks_queued_during(sim_before: &Sim, trace: &[TraceEvent]) -> BTreeMap<(ReplicaId, u64), QueuedTask> {
+    let mut tasks = BTreeMap::new();
+    let mut read_queues = |sim: &Sim| {
+        for id in sim.ids() {
+            for task @ (_, number, _) in sim.raft_client(id).into_iter().flat_map(|client| client.queue()) {
+                tasks.insert((id, number), task);
+            }
+        }
+    };
+    read_queues(sim_before);
+    // A command runs all of its tasks at once, so nobody sees the queues between them.
+    let steppable_events = trace.iter().take_while(|event| !matches!(event.kind, TraceEventKind::Command(_)));
+    let task_count = steppable_events.filter(|event| matches!(event.kind, TraceEventKind::Task { .. })).count();
+    if task_count > 1 {
+        let mut sim = sim_before.clone();
+        for _ in 1..task_count {
+            sim.step_task();
+            read_queues(&sim);
+        }
+    }
+    tasks
+}
+
+/// Reads the queues after one event.
 struct QueueReader<'a> {
     session: &'a Session,
     sim: &'a Sim,
-    sim_before: Option<&'a Sim>,
+    /// The tasks that have waited during the event. Those that have neither run nor stayed were cancelled.
+    queued_earlier: BTreeMap<(ReplicaId, u64), QueuedTask>,
     trace: &'a [TraceEvent],
     now_us: u64,
 }
@@ -90,7 +119,7 @@ pub(super) fn task_name(session: &Session, kind: TaskKind, trace: &[TraceEvent])
 }
 
 impl QueueReader<'_> {
-    fn task(&self, (due_us, number, kind): (u64, u64, TaskKind)) -> Task {
+    fn task(&self, (due_us, number, kind): QueuedTask) -> Task {
         Task { number, name: task_name(self.session, kind, self.trace), due_us }
     }
 
@@ -110,9 +139,8 @@ impl QueueReader<'_> {
         if self.sim.node_work(id, self.now_us).busy.is_some() { self.now_us } else { self.sim.now_us() }
     }
 
-    /// The deadline, the number and the kind of each task that was queued before the event.
-    fn queued_before(&self, id: ReplicaId) -> impl Iterator<Item = (u64, u64, TaskKind)> {
-        self.sim_before.and_then(|sim| sim.raft_client(id)).into_iter().flat_map(|client| client.queue())
+    fn queued_before(&self, id: ReplicaId) -> impl Iterator<Item = QueuedTask> {
+        self.queued_earlier.range((id, 0)..=(id, u64::MAX)).map(|(_, &task)| task)
     }
 
     fn running_queues(&self, id: ReplicaId) -> Option<Queues> {
@@ -134,9 +162,9 @@ impl QueueReader<'_> {
             ran.extend(stopped_executor.last.map(|task| self.task((0, task.number, task.kind))));
         }
         // A shutdown cancels its timers before the executor stops, so they have neither run nor been dropped.
-        let was_cancelled_earlier = |&(_, number, kind): &(u64, u64, TaskKind)| {
+        let was_cancelled_earlier = |&(_, number, _): &QueuedTask| {
             ran.iter().all(|task| task.number != number)
-                && stopped_executor.dropped.iter().all(|&(.., dropped_kind)| dropped_kind != kind)
+                && stopped_executor.dropped.iter().all(|&(_, dropped_number, _)| dropped_number != number)
         };
         let cancelled_earlier = self.queued_before(id).filter(was_cancelled_earlier);
         let cancelled =
@@ -171,7 +199,8 @@ impl ExecutorSnapshot {
     /// The executors of `sim`, whose last event started from `sim_before` and left `trace`.
     pub(crate) fn new(session: &Session, sim: &Sim, sim_before: Option<&Sim>, trace: &[TraceEvent]) -> Self {
         let now_us = session.playhead_us().max(sim.now_us());
-        let reader = QueueReader { session, sim, sim_before, trace, now_us };
+        let queued_earlier = sim_before.map(|sim_before| tasks_queued_during(sim_before, trace)).unwrap_or_default();
+        let reader = QueueReader { session, sim, queued_earlier, trace, now_us };
         let nodes = sim.ids().map(|id| reader.node(id)).collect();
         Self { mode: sim.settings().client.mode, now_us, nodes, trace: trace.to_vec(), history: Vec::new() }
     }

@@ -71,6 +71,7 @@ fn describe_sends(session: &Session, namer: &MessageNamer, task: &PastTask<'_>) 
     let (to, rpc, verdict) = sends.clone().next()?;
     let is_one_rpc = sends.all(|(_, name, verdict)| name == rpc && verdict == Verdict::Request);
     let label_id = match (count, verdict) {
+        (1, Verdict::Request) if to == task.node => "executor-did-ask-itself",
         (1, Verdict::Request) => "executor-did-send",
         (1, Verdict::Refused) => "executor-did-reject",
         (1, _) => "executor-did-respond",

@@ -6,12 +6,14 @@ use crate::app::panels::protocol_view::model::workspace::Arrangement;
 use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::model::places::{NavigationMsg, Place};
 use crate::app::stage::cluster::model::actions::Selected;
+use crate::app::stage::playback::model::next_task::first_campaigner;
 use crate::app::stage::playback::model::player::PlaybackMsg;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::protocol_view::{Pane, ProtocolMsg};
 use crate::app::stage::run::model::view_state::ViewMsg;
-use crate::raft::{Family, ReplicaId};
+use crate::raft::{ExecutorMode, Family, ReplicaId, RoleKind};
 use crate::scenario::Run;
+use crate::session::Session;
 use crate::sim::{Command, Groups};
 
 fn arrangement(tab: &BrowserTab) -> Arrangement {
@@ -49,6 +51,37 @@ fn one_button_elects_a_node_and_back_and_a_link_return_to_each_press() {
         while let Some(earlier_moment) = moments.pop() {
             tab.send(Effect::Playback(PlaybackMsg::Back { is_event: false }));
             assert_eq!(moment(&tab), earlier_moment);
+        }
+    }
+}
+
+#[test]
+fn a_new_cluster_lists_the_node_that_acts_first_and_one_press_reaches_its_election() {
+    let modes = [ExecutorMode::SeparateEvents, ExecutorMode::OnePoll];
+    for (family, mode) in Family::ALL.into_iter().flat_map(|family| modes.map(|mode| (family, mode))) {
+        for seed in 0..5 {
+            let mut run = with_protocol(&Run { seed, ..Run::newcomer() }, family);
+            run.client.mode = mode;
+            let mut tab = BrowserTab::open(&format!("?view=protocol&tab=executor#{}", run.to_link()));
+            let campaigners = |session: &Session| -> Vec<ReplicaId> {
+                let role = |id| session.sim().status(id).unwrap().role;
+                session
+                    .sim()
+                    .ids()
+                    .filter(|&id| matches!(role(id), RoleKind::Prospective | RoleKind::Candidate))
+                    .collect()
+            };
+            let mut ahead = tab.page().session().unwrap().detached();
+            while campaigners(&ahead).is_empty() && ahead.step_task() {}
+            let node = tab.page().protocol_view.task_node.unwrap();
+            assert_eq!(campaigners(&ahead), [node], "{family:?}, {mode:?}, seed {seed}");
+
+            let start = moment(&tab);
+            tab.send(Effect::RunToFirstElection(node));
+            assert_eq!(moment(&tab), (ahead.position(), ahead.sim().tasks_into(), ahead.playhead_us()));
+            assert_eq!(first_campaigner(tab.page().session().unwrap()), None);
+            tab.send(Effect::Playback(PlaybackMsg::Back { is_event: false }));
+            assert_eq!(moment(&tab), start);
         }
     }
 }

@@ -99,6 +99,7 @@ impl Root {
     fn focus_after(&self, msg: &AppMsg) -> Option<&'static str> {
         match msg {
             AppMsg::Page(PageMsg::Effect(Effect::AskLive | Effect::CloseLiveQuestion)) => Some(".narration h1"),
+            AppMsg::Page(PageMsg::Effect(Effect::RunToFirstElection(_))) => Some(".run-task"),
             AppMsg::Lessons(ListMsg::Show(_)) => Some(SEARCH_TARGET),
             AppMsg::Lessons(ListMsg::ShowKraft) => Some(KRAFT_LESSONS),
             AppMsg::LessonsLoaded(_) if self.app.place_states().awaits_kraft_lessons => Some(KRAFT_LESSONS),

@@ -4,7 +4,7 @@
 use crate::app::common::view::disk_work::format_duration;
 use crate::app::common::view::halt::halt_reason;
 use crate::label;
-use crate::raft::ReplicaId;
+use crate::raft::{ReplicaId, RoleKind};
 use crate::report::wording;
 use crate::session::Session;
 use crate::sim::{Digests, TraceEventKind};
@@ -38,6 +38,14 @@ struct Move {
     to: Moment,
 }
 
+/// The task of a node at which a move ends.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum TaskGoal {
+    Next,
+    /// The one with which the [`first_campaigner`] begins its election.
+    FirstElection,
+}
+
 /// The moves that the user has made, oldest first.
 #[derive(Clone, Debug, Default)]
 pub struct TaskMoves(Vec<Move>);
@@ -48,6 +56,14 @@ pub fn can_run_task(session: &Session, node: ReplicaId) -> bool {
     halt_reason(session, node).is_none() || has_later_action || !session.scheduled().is_empty()
 }
 
+/// The node whose election timer will expire first, as long as the cluster has not begun an election.
+pub fn first_campaigner(session: &Session) -> Option<ReplicaId> {
+    let sim = session.sim();
+    let mut statuses = sim.ids().filter_map(|id| sim.status(id));
+    let is_new = statuses.all(|status| status.epoch == 0 && status.role != RoleKind::Prospective);
+    sim.election_timers().first().filter(|_| is_new).map(|&(_, node, _)| node)
+}
+
 /// The number of the node's last task in the current event.
 fn last_task(session: &Session, node: ReplicaId) -> Option<u64> {
     session.last_step().iter().rev().find_map(|event| match event.kind {
@@ -56,8 +72,8 @@ fn last_task(session: &Session, node: ReplicaId) -> Option<u64> {
     })
 }
 
-/// Returns false if the node has run no task within [`EVENTS_MAX`] events.
-fn run_until_task(session: &mut Session, node: ReplicaId) -> bool {
+/// Returns false if the node has not reached the goal within [`EVENTS_MAX`] events.
+fn run_until_task(session: &mut Session, node: ReplicaId, goal: TaskGoal) -> bool {
     let previous_task = last_task(session, node);
     for _ in 0..EVENTS_MAX {
         // A whole event is much faster, because a single task copies the cluster.
@@ -66,7 +82,8 @@ fn run_until_task(session: &mut Session, node: ReplicaId) -> bool {
         if !has_stepped {
             return false;
         }
-        if last_task(session, node).is_some_and(|task| Some(task) != previous_task) {
+        let has_run_task = last_task(session, node).is_some_and(|task| Some(task) != previous_task);
+        if has_run_task && (goal == TaskGoal::Next || first_campaigner(session) != Some(node)) {
             return true;
         }
     }
@@ -74,11 +91,11 @@ fn run_until_task(session: &mut Session, node: ReplicaId) -> bool {
 }
 
 impl TaskMoves {
-    /// Runs the node's next task. If none comes, the session stays as it is, and the error says why.
-    pub fn run_next(&mut self, session: &mut Session, node: ReplicaId) -> Result<(), String> {
+    /// Runs the node's tasks up to the goal. If it does not come, the session stays as it is, and the error says why.
+    pub fn run(&mut self, session: &mut Session, node: ReplicaId, goal: TaskGoal) -> Result<(), String> {
         let from = Moment::of(session);
         session.transaction(|ahead| {
-            if run_until_task(ahead, node) {
+            if run_until_task(ahead, node, goal) {
                 return Ok(());
             }
             let is_empty = ahead.sim().raft_client(node).is_some_and(|client| client.queue().is_empty());

@@ -7,7 +7,7 @@
 use super::callouts::{CalloutPauses, callout_reading_ms};
 use super::glide::Glide;
 use super::moment::ExactMoment;
-use super::next_task::TaskMoves;
+use super::next_task::{TaskGoal, TaskMoves};
 use super::recorded::{RecordedMove, TravellingWave, actions_ahead};
 use super::round::Round;
 use super::skip::{Skip, Target};
@@ -408,11 +408,11 @@ impl PlaybackState {
         None
     }
 
-    /// Runs a node's [next task](super::next_task). Returns a notice if none comes.
-    pub(crate) fn run_next_task(&mut self, session: &mut Session, node: ReplicaId) -> Option<Notice> {
+    /// Runs a node's [tasks](super::next_task) up to the goal. Returns a notice if it does not come.
+    pub(crate) fn run_tasks(&mut self, session: &mut Session, node: ReplicaId, goal: TaskGoal) -> Option<Notice> {
         self.stop();
         self.is_single = true;
-        let reason = self.task_moves.run_next(session, node).err()?;
+        let reason = self.task_moves.run(session, node, goal).err()?;
         Some(if session.is_full() { Notice::Full } else { Notice::Never(reason) })
     }
 

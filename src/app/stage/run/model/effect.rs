@@ -44,6 +44,8 @@ pub enum Effect {
     Playback(PlaybackMsg),
     /// Runs a node's next task, after whatever has to happen first.
     RunNextTask(ReplicaId),
+    /// Lists the tasks of the node that times out first in a new cluster, and runs them until it begins an election.
+    RunToFirstElection(ReplicaId),
     /// Lists a node's tasks in the *Executor* panel.
     ShowTasks(ReplicaId),
     /// Opens a link, a file or a saved run, or deletes a saved run.

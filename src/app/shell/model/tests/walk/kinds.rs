@@ -67,7 +67,7 @@ kinds! {
         effect!(Effect::Playback(PlaybackMsg::Step { .. } | PlaybackMsg::Task)),
         effect!(Effect::Playback(PlaybackMsg::Back { .. } | PlaybackMsg::GoTo(_) | PlaybackMsg::GoToStep(_))),
         effect!(Effect::Playback(PlaybackMsg::Until(_) | PlaybackMsg::KeepWaiting)),
-        effect!(Effect::RunNextTask(_)),
+        effect!(Effect::RunNextTask(_) | Effect::RunToFirstElection(_)),
         effect!(Effect::ShowTasks(_)),
         effect!(Effect::Runs(RunsMsg::OpenText(_))),
         effect!(Effect::Runs(RunsMsg::Back)),

@@ -3,6 +3,7 @@
 use super::RunControl;
 use crate::app::common::model::environment::PageEnvironment;
 use crate::app::stage::cluster::model::actions::Selected;
+use crate::app::stage::playback::model::next_task::{TaskGoal, first_campaigner};
 use crate::app::stage::run::model::context::RunContext;
 use crate::app::stage::run::model::protocol_view::Pane;
 use crate::raft::ReplicaId;
@@ -15,12 +16,15 @@ pub(super) fn active_node(session: &Session) -> Option<ReplicaId> {
     Some(task.replica)
 }
 
-/// The node to start with. A link may have stopped between two of its tasks; otherwise, slow work comes first.
+/// The node to start with. A link may have stopped between two of its tasks. Otherwise slow work comes first, and then
+/// the node that will begin a new cluster's first election.
 fn initial_node(session: &Session) -> ReplicaId {
     let sim = session.sim();
     let is_busy = |&id: &ReplicaId| !session.is_open() && sim.node_work(id, session.playhead_us()).busy.is_some();
     let running_node = || sim.ids().find(|&id| sim.raft_client(id).is_some());
-    sim.ids().find(is_busy).or_else(|| active_node(session)).or_else(running_node).unwrap_or(ReplicaId(0))
+    let campaigner = || first_campaigner(session).filter(|_| !session.is_open());
+    let node = sim.ids().find(is_busy).or_else(campaigner).or_else(|| active_node(session));
+    node.or_else(running_node).unwrap_or(ReplicaId(0))
 }
 
 impl RunContext<'_> {
@@ -34,11 +38,11 @@ impl RunContext<'_> {
 }
 
 impl RunControl<'_> {
-    pub(crate) fn run_next_task(&mut self, node: ReplicaId, environment: &mut dyn PageEnvironment) {
+    pub(crate) fn run_tasks(&mut self, node: ReplicaId, goal: TaskGoal, environment: &mut dyn PageEnvironment) {
         self.toolbar.cancel();
         self.view_state.release_playback();
         if let Some(session) = self.runs.session_mut() {
-            *self.notice = self.playback.run_next_task(session, node);
+            *self.notice = self.playback.run_tasks(session, node, goal);
             self.lesson_player.sync_beat_with_position(session);
         }
         self.save_run(environment);

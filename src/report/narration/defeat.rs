@@ -13,7 +13,7 @@ use crate::tr;
 const NAMED_VOTERS_MAX: u32 = 4;
 
 /// Whether a candidate that is cut off can still send to a majority, so that only the way back is blocked.
-fn reaches_majority(session: &Session, candidate: ReplicaId) -> bool {
+fn lacks_only_responses(session: &Session, candidate: ReplicaId) -> bool {
     let sim = session.sim();
     sim.votes(candidate).is_some_and(|tally| Direction::to_majority(sim, candidate, tally.voters) == Direction::Inbound)
 }
@@ -78,7 +78,7 @@ fn reasons(session: &Session, id: ReplicaId, status: &CandidateStatus) -> Senten
                 None => last,
             }
         }
-        CandidateStatus::CutOff if reaches_majority(session, id) => tr!("election-votes-blocked"),
+        CandidateStatus::CutOff if lacks_only_responses(session, id) => tr!("election-votes-blocked"),
         CandidateStatus::CutOff => tr!(for wording::phrases(session), "election-cut-off"),
         _ => tr!("election-log-behind"),
     }
@@ -121,7 +121,7 @@ pub(super) fn short_reason(session: &Session, losers: &[(ReplicaId, CandidateSta
     let clause = match losers {
         [(id, status)] if fits_one_line(status) => reasons(session, *id, status),
         _ if are_all(CandidateStatus::LogBehind) => tr!("election-logs-behind"),
-        _ if are_all(CandidateStatus::CutOff) && !losers.iter().any(|&(id, _)| reaches_majority(session, id)) => {
+        _ if are_all(CandidateStatus::CutOff) && !losers.iter().any(|&(id, _)| lacks_only_responses(session, id)) => {
             tr!(for wording::phrases(session), "election-all-cut-off")
         }
         _ => tr!("election-too-few-left"),

@@ -1,5 +1,5 @@
 //! What *Why?* explains first for the package and the command. Their answers must not change with the page's choice of a
-//! headline, so the subject is that of the stable [`headline`], a stall or a lost write.
+//! headline, so the subject is that of the stable headline, a stall or a lost write.
 
 use super::moment::Moment;
 use super::writes;

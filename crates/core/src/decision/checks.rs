@@ -3,7 +3,7 @@
 //! A check names a rule of the protocol, the values that the replica looked at, and whether it passed. For example, a
 //! voter checks that the candidate's log is up-to-date, and records the ends of both logs.
 
-use crate::raft::checks::{Check, RuleName};
+use crate::raft::checks::{Check, RuleName, ValueName};
 use crate::raft::{ProtocolSettings, ReplicaId, ReplicaSet, Value};
 
 /// Whether the check's rule is enabled. A replica still evaluates a disabled rule, but ignores the result.
@@ -33,33 +33,37 @@ fn number(value: &Value) -> Option<u64> {
     }
 }
 
+fn is_among(label: &str, value_names: &[ValueName]) -> bool {
+    value_names.iter().any(|name| name.label() == label)
+}
+
 /// Each method accepts several names, because the protocols name a value differently.
 impl NamedCheck {
     pub fn has_failed(&self) -> bool {
         self.recorded.passed == Some(false)
     }
 
-    fn value(&self, value_names: &[&str]) -> Option<&Value> {
-        self.recorded.values.iter().flatten().find(|(name, _)| value_names.contains(name)).map(|(_, value)| value)
+    fn value(&self, value_names: &[ValueName]) -> Option<&Value> {
+        self.recorded.values.iter().flatten().find(|(label, _)| is_among(label, value_names)).map(|(_, value)| value)
     }
 
-    pub fn number(&self, value_names: &[&str]) -> Option<u64> {
+    pub fn number(&self, value_names: &[ValueName]) -> Option<u64> {
         number(self.value(value_names)?)
     }
 
-    pub fn node(&self, value_names: &[&str]) -> Option<ReplicaId> {
+    pub fn node(&self, value_names: &[ValueName]) -> Option<ReplicaId> {
         if let Value::Node(id) = *self.value(value_names)? { id } else { None }
     }
 
-    pub fn nodes(&self, value_names: &[&str]) -> Option<ReplicaSet> {
+    pub fn nodes(&self, value_names: &[ValueName]) -> Option<ReplicaSet> {
         if let Value::Nodes(ids) = *self.value(value_names)? { Some(ids) } else { None }
     }
 
     /// A value and the one with which it was compared. A check records these as a group of two, such as `term` and
     /// `currentTerm`; `value_names` refers to the first.
-    pub fn compared(&self, value_names: &[&str]) -> Option<Compared> {
+    pub fn compared(&self, value_names: &[ValueName]) -> Option<Compared> {
         self.recorded.values.iter().find_map(|group| match group.as_slice() {
-            [(name, theirs), (_, own)] if value_names.contains(name) => {
+            [(name, theirs), (_, own)] if is_among(name, value_names) => {
                 Some(Compared { theirs: number(theirs)?, own: number(own)? })
             }
             _ => None,

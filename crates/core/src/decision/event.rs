@@ -6,7 +6,7 @@
 
 use super::checks::{Checks, NamedCheck, is_enforced};
 use super::outcome::Outcome;
-use crate::raft::checks::RuleName;
+use crate::raft::checks::{RuleName, ValueName};
 use crate::raft::{AnyNote, Ballot, NoteCategory, Replica, ReplicaId, RoleKind, Traffic, Verdict};
 use crate::sim::{Sim, TraceEventKind, notes_of};
 
@@ -152,8 +152,10 @@ impl<'a> Event<'a> {
         let committed_end = leader.status().committed.unwrap_or_else(|| leader.listener().next_offset());
         // A leader repeats these checks for every Fetch. They are a decision only if the follower acknowledges an
         // uncommitted entry.
-        let acknowledged_end =
-            self.checks.last(&[RuleName::MatchIndex, RuleName::FetchOffset])?.number(&["matchIndex", "fetchOffset"])?;
+        let acknowledged_end = self
+            .checks
+            .last(&[RuleName::MatchIndex, RuleName::FetchOffset])?
+            .number(&[ValueName::MatchIndex, ValueName::FetchOffset])?;
         let check = self.checks.last_failed(&[
             RuleName::MajorityMatch,
             RuleName::MajorityOffset,
@@ -161,7 +163,8 @@ impl<'a> Event<'a> {
             RuleName::OwnEpoch,
         ])?;
         // Raft checks an entry's term only once a majority stores it. KRaft records the majority's offset.
-        let has_majority = check.name == RuleName::OwnTerm || check.number(&["majorityOffset"]) > Some(committed_end);
+        let has_majority =
+            check.name == RuleName::OwnTerm || check.number(&[ValueName::MajorityOffset]) > Some(committed_end);
         let outcome = if has_majority { Outcome::RefuseCommit } else { Outcome::AwaitReplicas };
         (acknowledged_end > committed_end).then(|| Finding::new(outcome, check))
     }
@@ -200,7 +203,7 @@ impl<'a> Event<'a> {
         let status = self.sim.status(self.node)?;
         let (check, is_late) = if summary.verdict == Verdict::Request {
             let check = self.checks.last(&[RuleName::Consistency]).filter(|check| !check.has_failed())?;
-            let last_sent_index = check.number(&["prevLogIndex"])? + u64::from(summary.entries);
+            let last_sent_index = check.number(&[ValueName::PrevLogIndex])? + u64::from(summary.entries);
             (check, summary.entries > 0 && last_sent_index < status.end_offset)
         } else if summary.entries > 0
             && let Some(check) = self.checks.last_failed(&[RuleName::ExpectedResponse, RuleName::OnlyLeader])
@@ -213,7 +216,7 @@ impl<'a> Event<'a> {
                 self.checks.last_failed(&[RuleName::CurrentElection, RuleName::CurrentTerm, RuleName::CurrentEpoch])?;
             let is_routine =
                 check.name == RuleName::CurrentEpoch && summary.traffic() != Traffic::Votes && summary.entries == 0;
-            (check, !is_routine && check.number(&["term", "epoch"])? < status.epoch.into())
+            (check, !is_routine && check.number(&[ValueName::Term, ValueName::Epoch])? < status.epoch.into())
         };
         (is_late && is_enforced(&self.sim.settings().protocol, &check.recorded))
             .then(|| Finding::new(Outcome::IgnoreLate, check))

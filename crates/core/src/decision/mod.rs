@@ -19,7 +19,7 @@ pub use reason::{deciding_check, verdict};
 pub use replay::Replay;
 pub use standard::Departure;
 
-use crate::raft::checks::{Check, RuleName, record};
+use crate::raft::checks::{Check, RuleName, ValueName, record};
 use crate::raft::{ChangeError, ReplicaId, RequestError, Rpc, Verdict};
 use crate::session::Session;
 use crate::sim::{HandledInput, InputSource, Sim, TraceEvent, TraceEventKind, inputs_of};
@@ -110,7 +110,8 @@ impl Decision {
 
     /// Whether the node has rejected a request from an earlier term, and left its election timer running.
     pub fn keeps_timer(&self, before: &Sim, after: &Sim) -> bool {
-        let is_stale = self.check.compared(&["term", "epoch"]).is_some_and(|terms| terms.theirs < terms.own);
+        let is_stale =
+            self.check.compared(&[ValueName::Term, ValueName::Epoch]).is_some_and(|terms| terms.theirs < terms.own);
         let timeout = before.campaign(self.node);
         is_stale && self.outcome.is_refusal() && timeout.is_some() && timeout == after.campaign(self.node)
     }

@@ -5,8 +5,9 @@
 
 use super::change::Change;
 use super::durability::committed_end;
-use super::election::{delivers, has_quorum, is_leader_undisturbed, votes_cast};
+use super::election::{has_quorum, is_leader_undisturbed, votes_cast};
 use super::entry::divergence_offset;
+use super::reachability::delivers;
 use crate::raft::{Entry, Payload, Replica, ReplicaId, ReplicaSet, RoleKind, Rule, RuleChange, Status, Variant, Votes};
 use crate::sim::{Property, Sim, Violation};
 

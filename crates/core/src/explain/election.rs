@@ -4,6 +4,7 @@
 //! candidate is judged by its own configuration (dissertation §4.1).
 
 use super::answer::{QuestionAnswer, saturating_u8};
+use super::reachability::{delivers, is_leader, is_running, reach, receivers};
 use super::trial::{TrialElection, counts_as_vote, rejects_until_timer_fires};
 use crate::raft::{AnyReplica, Ballot, Family, Replica, ReplicaId, ReplicaSet, RoleKind, TimerKind, Variant, Voters};
 use crate::sim::{PPM, Sim, WorkKind};
@@ -25,32 +26,10 @@ impl Prospect {
     }
 }
 
-pub fn is_running(sim: &Sim, id: ReplicaId) -> bool {
-    sim.replica(id).is_some() && !sim.is_paused(id)
-}
-
 /// Whether a node has begun a graceful shutdown, and has not stopped yet.
 #[must_use]
 pub fn is_shutting_down(sim: &Sim, id: ReplicaId) -> bool {
     sim.timers(id).is_some_and(|(timers, _)| timers.armed().any(|(timer, _)| timer.kind == TimerKind::Shutdown))
-}
-
-/// Whether any message can get through in this direction.
-#[must_use]
-pub fn delivers(sim: &Sim, from: ReplicaId, to: ReplicaId) -> bool {
-    !sim.is_blocked(from, to) && sim.link(from, to).loss_ppm < PPM
-}
-
-/// The voters with which a node can exchange messages, itself included.
-#[must_use]
-pub fn reach(sim: &Sim, replica: ReplicaId, voters: Voters) -> ReplicaSet {
-    let responds = |id| is_running(sim, id) && delivers(sim, replica, id) && delivers(sim, id, replica);
-    voters.all().iter().filter(|&id| id == replica || responds(id)).collect()
-}
-
-/// The nodes at which a node's messages arrive, itself included. Their responses need not get back.
-pub fn receivers(sim: &Sim, sender: ReplicaId) -> ReplicaSet {
-    sim.ids().filter(|&id| id == sender || sim.replica(id).is_some() && delivers(sim, sender, id)).collect()
 }
 
 /// The direction in which a node's exchange with others fails.
@@ -100,9 +79,7 @@ pub fn has_active_leader(sim: &Sim, id: ReplicaId) -> bool {
         let leader_sends_unasked = sim.settings().protocol.family() == Family::Classic;
         let is_in_touch =
             id == leader || delivers(sim, leader, id) && (leader_sends_unasked || delivers(sim, id, leader));
-        is_running(sim, leader)
-            && sim.status(leader).is_some_and(|status| status.role == RoleKind::Leader)
-            && is_in_touch
+        is_running(sim, leader) && is_leader(sim, leader) && is_in_touch
     })
 }
 

@@ -17,6 +17,7 @@ mod election;
 mod entry;
 pub mod pause;
 mod protection;
+mod reachability;
 mod reason;
 pub mod slow_work;
 pub mod stall;
@@ -27,14 +28,17 @@ pub use ask::{Question, ask};
 pub use change::{Change, change};
 pub use cluster_state::{ClusterState, Write, cluster_state, majority_state};
 pub(crate) use election::has_quorum;
-pub use election::{Direction, Prospect, prospect, reach, receivers};
+pub use election::{Direction, Prospect, prospect};
 pub use election::{
-    delivers, deposing_voters, has_active_leader, is_leader_undisturbed, is_running, is_shutting_down,
-    is_timer_cancelled, suppressing_leader, unaware_voters, wiped_voters,
+    deposing_voters, has_active_leader, is_leader_undisturbed, is_shutting_down, is_timer_cancelled,
+    suppressing_leader, unaware_voters, wiped_voters,
 };
 pub use entry::{acknowledged, commits_older_by_count, committed_entry, is_same_entry, stored_log};
 pub use entry::{commit_status, copies, entry_at, entry_on, holders, is_superseded};
 pub use protection::protected_property;
+pub use reachability::{
+    acting_leader, connected_leader, delivers, is_leader, is_running, leader_on_side_of, leaders, reach, receivers,
+};
 pub use reason::{Reason, reason};
 pub(crate) use trial::rejects_until_timer_fires;
 

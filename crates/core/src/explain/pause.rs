@@ -4,7 +4,8 @@
 //! has to tell it from a voter that is down or partitioned.
 
 use super::answer::QuestionAnswer;
-use super::election::{prospect, reach, wiped_voters};
+use super::election::{prospect, wiped_voters};
+use super::reachability::reach;
 use crate::raft::{Replica, ReplicaId, ReplicaSet, RoleKind};
 use crate::sim::{Command, Placed, Sim};
 

@@ -1,7 +1,8 @@
 //! Explains a node's current state, for example why it is the leader. The page shows this in the inspector.
 
 use super::answer::QuestionAnswer;
-use super::election::{Direction, deposing_voters, has_active_leader, prospect, reach, wiped_voters};
+use super::election::{Direction, deposing_voters, has_active_leader, prospect, wiped_voters};
+use super::reachability::reach;
 use crate::raft::{Replica, ReplicaId, ReplicaSet, RoleKind};
 use crate::sim::Sim;
 

@@ -2,7 +2,7 @@
 //!
 //! [*Work*](WorkKind) is what takes time on a node: syncing its disk, applying entries and writing a snapshot.
 
-use super::election::is_running;
+use super::reachability::is_running;
 use crate::executor::MICROS_PER_MILLI;
 use crate::raft::{ReplicaId, ReplicaSet};
 use crate::sim::{Sim, WorkKind};

@@ -4,8 +4,8 @@
 //! move at the leader of one run is a move at the leader of the other. Only nodes that the same faults affect can trade
 //! places, and so both runs keep the same nodes up, the same voters and the same sides of a partition.
 
-use super::derive::is_leader;
 use super::deviation::Parting;
+use crate::explain::acting_leader;
 use crate::raft::{ReplicaId, ReplicaSet, StateEdit, Timer};
 use crate::sim::{Command, EventName, FlightName, Groups, Sim, client_id, client_number};
 
@@ -23,18 +23,6 @@ impl Roles {
         let running = sim.ids().filter(|&id| sim.replica(id).is_some()).collect();
         Self { leader: acting_leader(sim), voters: sim.voters().all(), running }
     }
-}
-
-/// The latest leader that a majority can follow. One that is cut off does not count, because only some rules make it
-/// step down.
-pub(super) fn acting_leader(sim: &Sim) -> Option<ReplicaId> {
-    let term_of = |id| sim.replica(id).and(sim.status(id)).filter(|_| !sim.is_paused(id)).map(|status| status.epoch);
-    let has_majority = |&leader: &ReplicaId| {
-        let is_in_reach = |id| id == leader || !sim.is_blocked(leader, id) && !sim.is_blocked(id, leader);
-        let can_follow = |&id: &ReplicaId| is_in_reach(id) && term_of(id).is_some() && term_of(id) <= term_of(leader);
-        sim.voters().is_majority(sim.ids().filter(can_follow).collect())
-    };
-    sim.ids().filter(|&id| is_leader(sim, id)).filter(has_majority).max_by_key(|&id| term_of(id))
 }
 
 /// Whether the effect of a command depends on which node leads. A repair only undoes such a command.

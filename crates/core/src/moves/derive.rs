@@ -3,7 +3,8 @@
 use super::round::{Waves, wave};
 use super::series::{Series, SeriesKind, is_directly_followed};
 use super::side_effects::drops_at_wall;
-use crate::raft::{Family, ReplicaId, RoleKind};
+use crate::explain::is_leader;
+use crate::raft::Family;
 use crate::session::Session;
 use crate::sim::{Command, Placed, Plan, Sim};
 use std::ops::Range;
@@ -39,10 +40,6 @@ pub struct Move {
     pub commands: Vec<Placed>,
     /// How many events ran at its instant, after the previous move.
     pub(super) preceding_event_count: u32,
-}
-
-pub(super) fn is_leader(sim: &Sim, node: ReplicaId) -> bool {
-    sim.replica(node).is_some() && sim.status(node).is_some_and(|status| status.role == RoleKind::Leader)
 }
 
 /// The number of deliveries with which `commands` begin, if they are exactly the next wave.

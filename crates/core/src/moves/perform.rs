@@ -1,10 +1,11 @@
 //! Makes one move in a run that has gone differently. The move acts on what it finds, as its button would. One that
 //! finds nothing to do, such as healing a whole network, has not failed.
 
-use super::derive::{Move, MoveKind, is_leader};
+use super::derive::{Move, MoveKind};
 use super::round::{WAVES_MAX, deliveries};
 use super::series::{is_drop, is_forced_timeout};
 use super::side_effects::{drops_at_wall, end_of_linger};
+use crate::explain::{is_leader, leader_on_side_of};
 use crate::raft::ReplicaId;
 use crate::session::{ActError, Session};
 use crate::sim::{Command, CommandError, EventName, Placed, Sim};
@@ -54,12 +55,6 @@ fn election_timer(sim: &Sim, node: ReplicaId) -> Result<EventName, Hindrance> {
         Some(_) if is_leader(sim, node) => Hindrance::AlreadyLeader(node),
         Some(_) => Hindrance::Rejected(CommandError::NoElectionTimer(node)),
     })
-}
-
-/// The node itself if it leads, or else the latest leader, preferably on its side of a partition.
-fn nearest_leader(sim: &Sim, node: ReplicaId) -> Option<ReplicaId> {
-    let leaders = sim.ids().filter(|&id| is_leader(sim, id));
-    leaders.max_by_key(|&id| (id == node, !sim.groups().are_apart(id, node), sim.status(id).map(|status| status.epoch)))
 }
 
 /// Performs a command, unless the cluster already is as the command would leave it.
@@ -116,7 +111,9 @@ pub(super) fn adapt(session: &Session, kind: MoveKind, command: Command) -> Resu
         (MoveKind::Waves(count), _) => deliveries(sim, now_us, count),
         (MoveKind::DropAll, _) => pending_events(sim).filter_map(drop_of).collect(),
         (MoveKind::Write { ends_linger }, Command::Append { replica, key, value, count }) => {
-            let leader = nearest_leader(sim, replica).ok_or(Hindrance::NoLeader)?;
+            let leader = leader_on_side_of(sim, replica)
+                .or_else(|| sim.leader().map(|(leader, _)| leader))
+                .ok_or(Hindrance::NoLeader)?;
             let write = Command::Append { replica: leader, key, value, count };
             let linger = if ends_linger { end_of_linger(sim, now_us, write) } else { None };
             [write].into_iter().chain(linger).collect()

@@ -2,11 +2,10 @@
 //! requests, and its first violation. Each run's results come from that run alone. They leave out terms, indexes and
 //! times, which differ between any two sets of rules.
 
-use super::derive::is_leader;
 use super::deviation::Renumbering;
 use super::series::is_forced_timeout;
 use super::turns::{is_win, win_after, written_by};
-use crate::explain::stored_log;
+use crate::explain::{is_leader, stored_log};
 use crate::milestone::{Milestone, doomed_writes};
 use crate::raft::{ClientResponse, MemberChange, Payload, ReplicaId, ReplicaSet, RoleKind, StateMachineRequest};
 use crate::requests::{Request, open_requests};

@@ -2,9 +2,10 @@
 //! result that the rerun gets time for: the end of an election, or the commit of one of the user's requests.
 
 use super::correspondence::Roles;
-use super::derive::{Move, MoveKind, is_leader, visit_moves};
+use super::derive::{Move, MoveKind, visit_moves};
 use super::series::{is_directly_followed, is_forced_timeout};
 use super::side_effects::is_delivery_at;
+use crate::explain::is_leader;
 use crate::raft::{Family, MemberChange, Payload, ReplicaId, RoleKind};
 use crate::session::Session;
 use crate::sim::{Command, Mark, MarkKind, Placed, Sim, Writes};

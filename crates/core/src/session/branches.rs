@@ -167,9 +167,13 @@ impl Session {
             return Err(ActError::TooManyBranches);
         }
         let (step, at_us, branch) = (self.position(), self.playhead_us, self.current_branch_state());
-        let first_command =
-            continuation.commands().iter().find(|placed| placed.step >= step).map(|placed| placed.command);
-        self.record_fork(Edit::Other, branch, first_command);
+        // The fork names the first command that the continuation leaves out, or else the first that it adds.
+        let first_missing = |run: &Self, other: &Self| {
+            let mut later_commands = run.commands().iter().filter(|placed| placed.step >= step);
+            later_commands.find(|placed| !other.commands().contains(placed)).map(|placed| placed.command)
+        };
+        let fork_command = first_missing(self, &continuation).or_else(|| first_missing(&continuation, self));
+        self.record_fork(Edit::Graft, branch, fork_command);
         self.branch_header.name = name;
         self.history = continuation.history;
         self.forget_steps_after(step);

@@ -17,8 +17,10 @@ pub enum Edit {
     Name(u32),
     /// The branch with this id and name was removed.
     Remove(u32, String),
-    /// Any other edit, such as [running until a condition holds](super::Session::search).
-    Other,
+    /// A moment was [marked](super::Session::mark_place), before a skip or a restart leaves it.
+    Bookmark,
+    /// A continuation was [added as a branch](super::Session::graft).
+    Graft,
 }
 
 impl Edit {
@@ -26,6 +28,25 @@ impl Edit {
     #[must_use]
     pub const fn is_move(&self) -> bool {
         matches!(self, Self::Act(_) | Self::AddNode)
+    }
+}
+
+/// What *Undo* does at the present moment.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Undoing<'a> {
+    /// It reverses the last edit.
+    Reverse(&'a Edit),
+    /// The last edit lies ahead, because the user has rewound the run. The later moves are out of sight, so they stay,
+    /// and the run only goes back to the position before this move.
+    Rewind { edit: &'a Edit, position: u64 },
+}
+
+impl<'a> Undoing<'a> {
+    /// The edit that the user sees taken back.
+    #[must_use]
+    pub const fn edit(self) -> &'a Edit {
+        let (Self::Reverse(edit) | Self::Rewind { edit, .. }) = self;
+        edit
     }
 }
 

@@ -55,7 +55,7 @@ pub use condition::Condition;
 pub use demonstration::Demonstration;
 pub(crate) use driver::{Budget, Driver};
 pub(crate) use dry_run::{DryRun, just_elected};
-pub use edit::Edit;
+pub use edit::{Edit, Undoing};
 pub use lost_heartbeat::{HeartbeatObstacle, LostHeartbeat};
 pub use note::{AuthorNote, NOTE_CHARS_MAX, NoteAnchor};
 pub use opening::{Difference, Opening};

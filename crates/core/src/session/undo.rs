@@ -5,7 +5,7 @@
 
 use super::Session;
 use super::branch::{ActError, BRANCHES_MAX, Branch};
-use super::edit::{Edit, Reversal, UndoEntry};
+use super::edit::{Edit, Reversal, UndoEntry, Undoing};
 use std::rc::Rc;
 
 /// How many edits can be undone, over all branches.
@@ -55,29 +55,28 @@ impl Session {
         self.next_index(&self.redo_stack).is_some()
     }
 
-    /// Whether the last edit is a move that lies ahead, because the user has rewound the run.
+    /// What *Undo* would do. Its label and its press both follow this.
     #[must_use]
-    pub fn is_last_edit_ahead(&self) -> bool {
-        self.to_undo().is_some_and(Edit::is_move) && self.undo_position() >= Some(self.position())
-    }
-
-    /// The latest move before this moment that can be undone, and the position at which it was made.
-    #[must_use]
-    pub fn last_past_act(&self) -> Option<(&Edit, u64)> {
+    pub fn next_undoing(&self) -> Option<Undoing<'_>> {
+        let last_edit = self.to_undo()?;
+        if !last_edit.is_move() || self.undo_position() < Some(self.position()) {
+            return Some(Undoing::Reverse(last_edit));
+        }
         self.undo_stack.iter().rev().filter(|entry| self.applies(entry)).find_map(|entry| {
             let is_in_past = self.past_commands().binary_search_by_key(&entry.position, |placed| placed.step).is_ok();
-            Some((entry.edit.as_ref().filter(|edit| is_in_past && edit.is_move())?, entry.position))
+            let edit = entry.edit.as_ref().filter(|edit| is_in_past && edit.is_move())?;
+            Some(Undoing::Rewind { edit, position: entry.position })
         })
     }
 
     /// Adds an undo entry that returns to this moment.
     pub fn mark_place(&mut self) {
-        self.push_undo(Edit::Other, self.position(), Reversal::Restore(self.current_branch_state()));
+        self.push_undo(Edit::Bookmark, self.position(), Reversal::Restore(self.current_branch_state()));
     }
 
     /// Returns to the [marked place](Self::mark_place), if that is the last edit, and forgets the steps since then.
     pub fn return_to_marked_place(&mut self) {
-        if self.to_undo() == Some(&Edit::Other) && self.undo() == Ok(true) {
+        if self.to_undo() == Some(&Edit::Bookmark) && self.undo() == Ok(true) {
             self.redo_stack.pop();
         }
     }

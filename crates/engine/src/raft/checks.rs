@@ -11,6 +11,7 @@ use super::ids::{ReplicaId, ReplicaSet};
 use super::projection::{RoleKind, Value};
 use super::rule::Rule;
 pub use super::rule_name::RuleName;
+pub use super::value_name::ValueName;
 use super::voters::Voters;
 use std::cell::{Cell, RefCell};
 
@@ -148,12 +149,16 @@ impl From<RoleKind> for Operand {
     }
 }
 
-/// Records that a rule's action is taken: `applied!(RULE, ["term" = term, "currentTerm" = own], ["leaderId" = id])`.
+/// Records that a rule's action is taken: `applied!(RULE, [Term = term, "currentTerm" = own], [LeaderId = id])`.
+///
+/// A value that other code reads is named by its [`ValueName`], and any other by its label.
 macro_rules! applied {
+    (@label $name:ident) => { $crate::raft::checks::ValueName::$name.label() };
+    (@label $label:expr) => { $label };
     // The internal form, which `check!` also uses. `$passed` becomes `Check::passed`.
     (@ $passed:expr, $rule:expr $(, [$($name:tt = $value:expr),+])*) => {
         if $crate::raft::checks::is_recording() {
-            $crate::raft::checks::push(&$rule, $passed, &[$(&[$(($name, $value.into())),+]),*]);
+            $crate::raft::checks::push(&$rule, $passed, &[$(&[$(($crate::raft::checks::applied!(@label $name), $value.into())),+]),*]);
         }
     };
     ($rule:expr $(, [$($name:tt = $value:expr),+])*) => {
@@ -178,12 +183,14 @@ pub(super) fn check_quorum(rule: &'static ProtocolRule, name: &'static str, node
             check!(
                 *rule,
                 voters.is_majority(nodes),
-                ["nodes" = nodes.len(), "quorum" = voters.majority()],
-                [name = nodes]
+                ["nodes" = nodes.len(), Quorum = voters.majority()],
+                [{ name } = nodes]
             )
         }
-        None => check!(*rule, voters.is_majority(nodes), [name = nodes], ["voters" = voters.all()]),
-        Some([old, new]) => check!(*rule, voters.is_majority(nodes), [name = nodes], ["C_old" = old], ["C_new" = new]),
+        None => check!(*rule, voters.is_majority(nodes), [{ name } = nodes], ["voters" = voters.all()]),
+        Some([old, new]) => {
+            check!(*rule, voters.is_majority(nodes), [{ name } = nodes], ["C_old" = old], ["C_new" = new])
+        }
     }
 }
 
@@ -192,14 +199,14 @@ pub(super) fn check_quorum(rule: &'static ProtocolRule, name: &'static str, node
 pub(super) fn check_votes(rule: &'static ProtocolRule, [granted, rejected]: [ReplicaSet; 2], voters: Voters) -> bool {
     let granted = granted.intersection(voters.all());
     if voters.both().is_some() || voters.has_quorum_size() {
-        return check_quorum(rule, "grantedBy", granted, voters);
+        return check_quorum(rule, ValueName::GrantedBy.label(), granted, voters);
     }
     check!(
         *rule,
         voters.is_majority(granted),
-        ["votes" = granted.len(), "majority" = voters.majority()],
-        ["grantedBy" = granted],
-        ["rejectedBy" = rejected]
+        ["votes" = granted.len(), Majority = voters.majority()],
+        [GrantedBy = granted],
+        [RejectedBy = rejected]
     )
 }
 

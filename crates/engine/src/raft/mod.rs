@@ -56,6 +56,7 @@ mod rule_name;
 mod sync_limit;
 mod task;
 mod timers;
+mod value_name;
 mod voters;
 mod writes;
 

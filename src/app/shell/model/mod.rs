@@ -15,6 +15,7 @@ pub mod navigation;
 pub mod opening;
 mod option_change;
 pub mod page;
+pub mod picture;
 pub mod places;
 pub mod projection;
 pub mod rehearsal;

@@ -4,7 +4,6 @@
 //! first press.
 
 use super::message::PageMsg;
-use super::narrated::message_details;
 use super::page::Page;
 use crate::app::common::model::environment::PageEnvironment;
 use crate::app::common::model::log_import::{Imported, LogRequest};
@@ -25,6 +24,7 @@ use crate::lesson::challenge::Tool;
 use crate::raft::ReplicaId;
 use std::hint::black_box;
 
+const SCREEN_REM: (f64, f64) = (24.0, 42.0);
 const STAGE: StageArea = StageArea { width: 390.0, height: 368.0, rem: 16.0, has_client: true };
 /// The longest frame that playback follows, so that a round of messages takes few of them.
 const FRAME_MS: f64 = 250.0;
@@ -98,12 +98,11 @@ impl PageEnvironment for Nowhere {
 /// Computes what the browser would draw. The compiler must not omit the work for lack of a use.
 fn derive_picture(page: &Page) {
     let source = page.source();
-    let receipt = source.request_receipt();
-    black_box((source.narration(), source.steps(), source.timeline(), source.differences(), page.hint()));
-    black_box(source.panel_contents(&|_| false, Widths::default()));
+    black_box((page.panel_content(SCREEN_REM, Widths::default()), source.steps(), source.differences(), page.hint()));
     let Some((scene, at_us)) = page.scene.as_ref().zip(page.playhead_us()) else { return };
-    let layout = SceneLayout::new(scene, &STAGE, &[]).with_texts(scene, 1, &[], receipt.as_ref());
-    let arrows = Arrows::new(scene, &layout, &message_details(page, None), at_us, &Arrows::default());
+    let content = page.cluster_content(None);
+    let layout = content.placed_in(&SceneLayout::new(scene, &STAGE, &content.clients), scene);
+    let arrows = Arrows::new(scene, &layout, &content.details, at_us, &Arrows::default());
     black_box(page.callout.as_ref().and_then(|callout| place_bubble(callout, scene, &layout, &arrows)));
 }
 

@@ -84,14 +84,14 @@ impl SlideView {
             rem,
             has_client: true,
         });
-        viewport.clients = slide.clients.clone();
-        viewport.client_count = slide.client_count;
-        viewport.request_receipt.clone_from(&slide.request_receipt);
-        viewport.details = slide.details.clone();
+        viewport.content.clients = slide.clients.clone();
+        viewport.content.client_count = slide.client_count;
+        viewport.content.request_receipt.clone_from(&slide.request_receipt);
+        viewport.content.details = slide.details.clone();
         viewport.lay_out(&slide.scene, at_us, &[]);
         if let Some(side) = &slide.compared {
             compared_viewport.area = viewport.area;
-            compared_viewport.request_receipt.clone_from(&side.request_receipt);
+            compared_viewport.content.request_receipt.clone_from(&side.request_receipt);
             compared_viewport.lay_out(&side.scene, side.playhead_us, &[]);
         }
         Self { slide, viewport, compared_viewport }

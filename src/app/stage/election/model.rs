@@ -16,7 +16,7 @@ use crate::label;
 use crate::lesson::challenge::Tool;
 use crate::raft::{Traffic, Verdict};
 use crate::scenario::Run;
-use crate::session::Session;
+use crate::session::{Session, Undoing};
 use crate::sim::{Command, FlightName, Placed, Sim};
 
 /// Whether a run has the default cluster (`Run::newcomer`), and the user has chosen each of its events: every step is a
@@ -133,21 +133,27 @@ impl ElectionInput {
     }
 }
 
-pub fn can_undo(session: &Session) -> bool {
-    session.position() > 0 || !session.has_future() && session.to_undo().is_some()
+/// Whether *Undo* reverses an edit. Otherwise it takes back one step, because a link has no undo history, and the user
+/// may be looking at an earlier step than the newest.
+fn reverses_edit(session: &Session) -> bool {
+    !session.has_future() && matches!(session.next_undoing(), Some(Undoing::Reverse(_)))
 }
 
-/// Takes back the last edit. A link has no undo history, so its steps are taken back one by one.
+pub fn can_undo(session: &Session) -> bool {
+    session.position() > 0 || reverses_edit(session)
+}
+
 pub fn undo(session: &mut Session) {
-    if session.has_future() {
-        // The session would undo its newest step, but the user is looking at an earlier one.
-        session.undo_with(Session::step_back);
-    } else if session.undo() != Ok(true) {
-        session.undo_with(|session| {
-            session.step_back();
-            session.forget_ahead();
-        });
+    if reverses_edit(session) && session.undo().is_ok() {
+        return;
     }
+    let is_newest_step = !session.has_future();
+    session.undo_with(|session| {
+        session.step_back();
+        if is_newest_step {
+            session.forget_ahead();
+        }
+    });
 }
 
 /// Discards all steps, in a way that *Undo* reverses.

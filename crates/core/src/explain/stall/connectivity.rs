@@ -2,7 +2,8 @@
 //! lost their disks, or are cut off. It also suggests the [`Repair`] that the user can make.
 
 use super::diagnosis::{Cause, JointSet, Repair};
-use crate::explain::election::{delivers, is_running, reach, wiped_voters};
+use crate::explain::election::wiped_voters;
+use crate::explain::reachability::{delivers, is_running, reach};
 use crate::raft::{AnyReplica, Replica, ReplicaId, ReplicaSet, Voters};
 use crate::sim::{PPM, Sim};
 

@@ -9,7 +9,8 @@ use super::symptom::is_election;
 use super::timing::{self, has_cancelled_timer, links, running_nodes_where};
 use crate::explain::answer::QuestionAnswer;
 use crate::explain::durability::committed_end;
-use crate::explain::election::{deposing_voters, is_running, prospect, unaware_voters};
+use crate::explain::election::{deposing_voters, prospect, unaware_voters};
+use crate::explain::reachability::is_running;
 use crate::raft::{Family, Log, Replica, ReplicaId, ReplicaSet, RoleKind};
 use crate::sim::{MarkKind, Sim, client_id};
 

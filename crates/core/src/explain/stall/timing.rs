@@ -5,7 +5,7 @@
 //! number.
 
 use super::diagnosis::{Cause, Symptom};
-use crate::explain::election::{is_running, reach};
+use crate::explain::reachability::{is_running, reach};
 use crate::explain::slow_work::{SlowNodes, Slowness, longest_delay};
 use crate::raft::{Family, Replica, ReplicaId, ReplicaSet, Timing};
 use crate::sim::{PPM, Sim, WorkKind, client_id};

@@ -3,7 +3,8 @@
 //!
 //! A write is *saved* once a leader has committed it, and so has promised the client to keep it.
 
-use super::receipt::{Status, committed_values, latest_term, leaders, receipts};
+use super::receipt::{Status, committed_values, latest_term, receipts};
+use crate::explain::leaders;
 use crate::raft::RoleKind;
 use crate::session::Session;
 use crate::sim::{MarkKind, Sim};

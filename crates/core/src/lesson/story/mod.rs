@@ -25,7 +25,7 @@ mod text;
 pub use bidder::Bidder;
 pub use flaw::Flaw;
 pub use receipt::{
-    BID_LATENCY_US, Bid, Receipt, Status, arriving_bid, bids, committed_values, is_saved, leaders, next_bid, offset_of,
+    BID_LATENCY_US, Bid, Receipt, Status, arriving_bid, bids, committed_values, is_saved, next_bid, offset_of,
     receipts, values_in_log,
 };
 pub(super) use text::plain_narration;

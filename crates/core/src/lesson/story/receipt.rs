@@ -5,7 +5,8 @@
 //! values are distinct, so a value identifies its bid.
 
 use super::bidder::Bidder;
-use crate::raft::{Log, Payload, Replica, ReplicaId, RoleKind};
+use crate::explain::leaders;
+use crate::raft::{Log, Payload, Replica, ReplicaId};
 use crate::session::Session;
 use crate::sim::{Command, Groups, Sim};
 
@@ -63,12 +64,6 @@ pub fn values_in_log(sim: &Sim, id: ReplicaId) -> impl Iterator<Item = u64> {
 pub fn committed_values(sim: &Sim, id: ReplicaId) -> impl Iterator<Item = u64> {
     let committed_count = sim.replica(id).and_then(|replica| replica.status().committed).unwrap_or(0);
     values_in_log(sim, id).zip(0..committed_count).map(|(value, _)| value)
-}
-
-/// The running leaders, with their terms.
-pub fn leaders(sim: &Sim) -> impl Iterator<Item = (ReplicaId, u32)> {
-    let statuses = sim.ids().filter_map(|id| Some((id, sim.replica(id)?.status())));
-    statuses.filter(|(_, status)| status.role == RoleKind::Leader).map(|(id, status)| (id, status.epoch))
 }
 
 pub(super) fn latest_term(sim: &Sim) -> u32 {

@@ -2,9 +2,9 @@
 
 use super::Rerun;
 use super::failures::is_lasting_request;
-use super::waiting::leader_near;
-use crate::moves::correspondence::{Trade, acting_leader, harms_node};
-use crate::moves::derive::{MoveKind, is_leader};
+use crate::explain::{acting_leader, connected_leader, is_leader};
+use crate::moves::correspondence::{Trade, harms_node};
+use crate::moves::derive::MoveKind;
 use crate::moves::deviation::{DeviationKind, Failure, Parting, Renumbering};
 use crate::moves::pause::Pause;
 use crate::moves::perform::{Hindrance, adapt, chosen_commands, drop_crossing_messages, perform};
@@ -111,7 +111,7 @@ impl Rerun {
         event_budget: &mut u64,
     ) -> Result<ReplicaId, Failure> {
         let node = self.correspondence.node(request.command.place());
-        if let Some(leader) = leader_near(session.sim(), node) {
+        if let Some(leader) = connected_leader(session.sim(), node) {
             return Ok(leader);
         }
         let Some(winner) = self.await_leader(session, node, event_budget) else {

@@ -1,7 +1,7 @@
 //! Gives a rerun the time to reach a result that the original has: a leader, or a commit.
 
 use super::Rerun;
-use crate::moves::derive::is_leader;
+use crate::explain::connected_leader;
 use crate::moves::deviation::DeviationKind;
 use crate::moves::series::is_forced_timeout;
 use crate::moves::turns::{Takeover, is_configuration};
@@ -14,15 +14,8 @@ use crate::sim::Sim;
 const WAITED_TIMEOUTS_MAX: u64 = 10;
 const WAITED_EVENTS_MAX: u64 = 20_000;
 
-/// The node itself if it leads, or else the latest leader that no partition or blocked link separates from it.
-pub(super) fn leader_near(sim: &Sim, node: ReplicaId) -> Option<ReplicaId> {
-    let is_in_reach = |id| id == node || !sim.is_blocked(node, id) && !sim.is_blocked(id, node);
-    let leaders = sim.ids().filter(|&id| is_leader(sim, id) && is_in_reach(id));
-    leaders.max_by_key(|&id| (id == node, !sim.is_paused(id), sim.status(id).map(|status| status.epoch)))
-}
-
 fn running_leader_near(sim: &Sim, node: ReplicaId) -> Option<ReplicaId> {
-    leader_near(sim, node).filter(|&leader| !sim.is_paused(leader))
+    connected_leader(sim, node).filter(|&leader| !sim.is_paused(leader))
 }
 
 /// Whether a leader is working on a write, or on any membership change, and nothing blocks it.

@@ -61,7 +61,7 @@ impl ClassicReplica {
     pub(super) fn check_leader_term(&self, term: u32, from: ReplicaId, cx: &mut Cx<'_>) -> bool {
         // A leader rejects a stale request even if `Rule::RefuseOldTerm` is disabled, because a leader never overwrites
         // its own log.
-        if !check!(rulebook::LEADER_TERM, term >= self.current_term, ["term" = term, "currentTerm" = self.current_term])
+        if !check!(rulebook::LEADER_TERM, term >= self.current_term, [Term = term, "currentTerm" = self.current_term])
             && (self.options.enforces(Rule::RefuseOldTerm) || self.is_leader())
         {
             cx.note(Note::Stale { from, term });
@@ -69,7 +69,7 @@ impl ClassicReplica {
         }
         // Only a violation of Election Safety gives a term two leaders.
         if term == self.current_term && self.is_leader() {
-            check!(rulebook::ONE_LEADER, false, ["leaderId" = from, "own" = self.id]);
+            check!(rulebook::ONE_LEADER, false, [LeaderId = from, Own = self.id]);
             cx.note(Note::Rival { from, term });
             return false;
         }
@@ -88,7 +88,7 @@ impl ClassicReplica {
         } else if self.leader() != Some(leader_id) {
             self.become_follower(term, Some(leader_id), Cause::LeaderSpoke, cx);
         }
-        applied!(*self.options.displayed_rule(&rulebook::FOLLOW_LEADER), ["leaderId" = leader_id]);
+        applied!(*self.options.displayed_rule(&rulebook::FOLLOW_LEADER), [LeaderId = leader_id]);
         if self.options.has_variant(Variant::ClearVoteOnAppend) && self.voted_for.take().is_some() {
             cx.persist();
         }
@@ -116,8 +116,8 @@ impl ClassicReplica {
             || check!(
                 rulebook::CONSISTENCY,
                 self.term_at(index) == Some(term),
-                ["prevLogIndex" = index],
-                ["prevLogTerm" = term, "own" = self.term_at(index)]
+                [PrevLogIndex = index],
+                [PrevLogTerm = term, Own = self.term_at(index)]
             );
         (matches || !self.options.enforces(Rule::CheckPrev))
             && self.check_term_order(self.entries_after_snapshot(request))
@@ -128,7 +128,7 @@ impl ClassicReplica {
     fn check_term_order(&self, suffix: Suffix<'_>) -> bool {
         let Some(first) = suffix.entries.first() else { return true };
         self.term_at(suffix.prev_index).is_none_or(|own| {
-            first.epoch >= own || check!(rulebook::TERM_ORDER, false, ["term" = first.epoch, "own" = own])
+            first.epoch >= own || check!(rulebook::TERM_ORDER, false, [Term = first.epoch, Own = own])
         })
     }
 
@@ -161,13 +161,13 @@ impl ClassicReplica {
         };
         let index = new.prev_index + 1;
         if index <= self.commit_index {
-            check!(rulebook::KEEP_COMMITTED, false, ["index" = index, "commitIndex" = self.commit_index]);
+            check!(rulebook::KEEP_COMMITTED, false, [Index = index, CommitIndex = self.commit_index]);
             cx.fail(Fault::TruncationBelowHighWatermark { offset: new.prev_index, high_watermark: self.commit_index });
             return None;
         }
         let conflicting = self.last_index() - new.prev_index;
         if conflicting > 0 {
-            applied!(rulebook::CONFLICT, ["index" = index], ["term" = first.epoch, "own" = self.term_at(index)]);
+            applied!(rulebook::CONFLICT, [Index = index], [Term = first.epoch, Own = self.term_at(index)]);
             self.truncate_log(new.prev_index, cx);
         }
         Some(conflicting)
@@ -178,7 +178,7 @@ impl ClassicReplica {
     fn truncate_without_conflict(&mut self, last_new_index: u64, cx: &mut Cx<'_>) {
         let last = last_new_index.max(self.commit_index);
         if !self.options.enforces(Rule::CutAtConflict) && last < self.last_index() {
-            applied!(rulebook::CONFLICT, ["index" = last + 1]);
+            applied!(rulebook::CONFLICT, [Index = last + 1]);
             self.truncate_log(last, cx);
         }
     }
@@ -205,7 +205,7 @@ impl ClassicReplica {
             self.unsaved_from = Some(new.prev_index);
         }
         let first_index = new.prev_index + 1;
-        applied!(rulebook::APPEND, ["index" = first_index], ["entries" = new.entries.len() as u64]);
+        applied!(rulebook::APPEND, [Index = first_index], [Entries = new.entries.len() as u64]);
         let previous_configuration = self.members.latest();
         for entry in new.entries {
             self.log.append_batch(entry.epoch, &[entry.payload]);
@@ -232,8 +232,8 @@ impl ClassicReplica {
         if new > self.commit_index {
             applied!(
                 *self.options.displayed_rule(&rulebook::FOLLOWER_COMMIT),
-                ["leaderCommit" = leader_commit],
-                ["new" = new, "commitIndex" = self.commit_index]
+                [LeaderCommit = leader_commit],
+                [New = new, CommitIndex = self.commit_index]
             );
             self.learn_commit(new, cx);
         }
@@ -254,7 +254,7 @@ impl ClassicReplica {
         self.reset_timer_on_acceptance(request.term, cx);
         // Compacted entries are committed, so they match even if the request ends before them.
         let index = last_new_index.max(self.log_start_index());
-        applied!(rulebook::ACKNOWLEDGE, ["index" = index]);
+        applied!(rulebook::ACKNOWLEDGE, [Index = index]);
         self.respond_to_append(leader_id, request, AppendOutcome::Matches { index }, cx);
     }
 
@@ -278,8 +278,8 @@ impl ClassicReplica {
         if self.options.has_variant(Variant::CommitBeforeCheck) && new > self.commit_index {
             applied!(
                 *Variant::CommitBeforeCheck.rule(),
-                ["leaderCommit" = leader_commit],
-                ["new" = new, "commitIndex" = self.commit_index]
+                [LeaderCommit = leader_commit],
+                [New = new, CommitIndex = self.commit_index]
             );
             self.learn_commit(new, cx);
         }

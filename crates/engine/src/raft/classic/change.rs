@@ -132,7 +132,7 @@ impl ClassicReplica {
         let is_settled = check!(
             rulebook::ONE_CHANGE,
             index <= self.commit_index && !current.is_joint(),
-            ["index" = index, "commitIndex" = self.commit_index],
+            [Index = index, CommitIndex = self.commit_index],
             ["joint" = current.is_joint()]
         );
         let joining = self.joining_nodes();
@@ -145,7 +145,7 @@ impl ClassicReplica {
         let is_too_early = !check!(
             rulebook::CHANGE_AFTER_COMMIT,
             self.commit_index >= first_index,
-            ["commitIndex" = self.commit_index, "firstIndexOfTerm" = first_index]
+            [CommitIndex = self.commit_index, "firstIndexOfTerm" = first_index]
         ) && self.options.enforces(Rule::ChangeAfterOwnEntry);
         // Only one change can wait. This follows the check, so that *Rules applied* shows what it waits for.
         if self.has_deferred_change() {
@@ -196,7 +196,7 @@ impl ClassicReplica {
             is_caught_up: false,
         };
         self.extensions.change = Some(Change::CatchingUp { next, joiners: ById::of_each(new_voters, &joiner) });
-        applied!(rulebook::CATCH_UP, ["new" = new_voters], ["index" = joiner.target_index]);
+        applied!(rulebook::CATCH_UP, [New = new_voters], [Index = joiner.target_index]);
         cx.note(Note::CatchingUp { whom: new_voters, goal: joiner.target_index });
         self.apply_configuration(cx);
         // Start replicating to the joiners at the next state poll.
@@ -222,7 +222,7 @@ impl ClassicReplica {
         let index = self.last_index();
         self.members.push(index, configuration);
         cx.persist();
-        applied!(rulebook::APPEND_CONFIGURATION, ["index" = index]);
+        applied!(rulebook::APPEND_CONFIGURATION, [Index = index]);
         applied!(rulebook::LATEST_CONFIGURATION, ["voters" = configuration.voters]);
         cx.note(Note::Members { index, configuration });
         self.apply_configuration(cx);
@@ -237,7 +237,7 @@ impl ClassicReplica {
         let Some(Change::CatchingUp { joiners, .. }) = &mut self.extensions.change else { return };
         let Some(joiner) = joiners.get_mut(id) else { return };
         joiner.last_progress_us = cx.now_us;
-        applied!(rulebook::CATCH_UP, ["new" = ReplicaSet::only(id)], ["index" = joiner.target_index]);
+        applied!(rulebook::CATCH_UP, [New = ReplicaSet::only(id)], [Index = joiner.target_index]);
         let progress_times_us =
             joiners.iter().filter(|(_, joiner)| !joiner.is_caught_up).map(|(_, joiner)| joiner.last_progress_us);
         let timeout_us = u64::from(cx.settings.election_min_ms) * MICROS_PER_MILLI;
@@ -297,7 +297,7 @@ impl ClassicReplica {
         if latest.is_joint() {
             // A leader appends nothing during a leadership transfer. `abort_transfer` calls this function again.
             if self.extensions.transfer.is_none() {
-                applied!(rulebook::LEAVE_JOINT, ["index" = index, "commitIndex" = self.commit_index]);
+                applied!(rulebook::LEAVE_JOINT, [Index = index, CommitIndex = self.commit_index]);
                 self.append_configuration(Configuration { old: ReplicaSet::default(), ..latest }, cx);
             }
             return;

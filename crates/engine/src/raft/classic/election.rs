@@ -36,7 +36,7 @@ impl ClassicReplica {
 
         // Increment currentTerm, and vote for self.
         self.enter_term(self.current_term + 1, Some(self.id), cx);
-        applied!(rulebook::START_ELECTION, ["currentTerm" = self.current_term], ["votedFor" = self.voted_for]);
+        applied!(rulebook::START_ELECTION, ["currentTerm" = self.current_term], [VotedFor = self.voted_for]);
         self.role = Role::Candidate(tally);
 
         self.reset_election_timer(cx);
@@ -137,11 +137,7 @@ impl ClassicReplica {
 
     /// Checks that a response belongs to a vote request for the current term.
     pub(super) fn check_current_election(&self, term: u32) -> bool {
-        check!(
-            rulebook::CURRENT_ELECTION,
-            term == self.current_term,
-            ["term" = term, "currentTerm" = self.current_term]
-        )
+        check!(rulebook::CURRENT_ELECTION, term == self.current_term, [Term = term, "currentTerm" = self.current_term])
     }
 
     /// Whether a vote counts although it is from an earlier election. That requires [`Variant::CountStaleVotes`].
@@ -153,7 +149,7 @@ impl ClassicReplica {
         if counts {
             applied!(
                 *Variant::CountStaleVotes.rule(),
-                ["term" = response.requested_term, "currentTerm" = self.current_term]
+                [Term = response.requested_term, "currentTerm" = self.current_term]
             );
         }
         counts

@@ -65,7 +65,7 @@ impl ClassicReplica {
         let SnapshotTransfer { snapshot, chunk } = progress.ensure_transfer(latest);
         applied!(
             rulebook::SEND_SNAPSHOT,
-            ["follower" = follower],
+            [Follower = follower],
             ["nextIndex" = progress.next_index, "lastIncludedIndex" = snapshot.last_included.index]
         );
         cx.note(Note::ChunkSent { to: follower, last: snapshot.last_included.index, chunk, chunks });
@@ -139,8 +139,8 @@ impl ClassicReplica {
         check!(
             rulebook::NEW_SNAPSHOT,
             last.index > self.commit_index && self.term_at(last.index) != Some(last.term),
-            ["lastIncludedIndex" = last.index, "commitIndex" = self.commit_index],
-            ["lastIncludedTerm" = last.term, "own" = self.term_at(last.index)]
+            ["lastIncludedIndex" = last.index, CommitIndex = self.commit_index],
+            ["lastIncludedTerm" = last.term, Own = self.term_at(last.index)]
         ) || !self.options.enforces(Rule::KeepKnown)
     }
 

@@ -15,7 +15,7 @@ impl ClassicReplica {
     pub(super) fn append_no_op(&mut self, note: Note, cx: &mut Cx<'_>) {
         self.log.append_batch(self.current_term, &[Payload::NoOp]);
         cx.persist();
-        applied!(rulebook::NO_OP, ["index" = self.last_index()]);
+        applied!(rulebook::NO_OP, [Index = self.last_index()]);
         cx.note(note);
     }
 

@@ -16,7 +16,7 @@ impl ClassicReplica {
     /// Asks the other voters whether they would vote for this node in the next term.
     pub(super) fn start_pre_vote(&mut self, cx: &mut Cx<'_>) {
         let (old_role, term) = (self.role.kind(), self.current_term + 1);
-        applied!(rulebook::PRE_VOTE, ["term" = term]);
+        applied!(rulebook::PRE_VOTE, [Term = term]);
         self.role = Role::PreCandidate(Tally::own_vote(self.id));
         self.reset_election_timer(cx);
         self.note_role(Some(old_role), Cause::ElectionTimeout, cx);
@@ -84,7 +84,7 @@ impl ClassicReplica {
         if !check!(
             rulebook::CURRENT_ELECTION,
             requested_term == next_term,
-            ["term" = requested_term, "nextTerm" = next_term]
+            [Term = requested_term, "nextTerm" = next_term]
         ) {
             return cx.note(Note::Late { from: voter_id });
         }

@@ -91,7 +91,7 @@ impl Progress {
         if self.is_pipelined(options) {
             let next_index = self.next_index + count;
             if count > 0 {
-                applied!(rulebook::PIPELINE, ["follower" = follower], ["nextIndex" = next_index]);
+                applied!(rulebook::PIPELINE, [Follower = follower], ["nextIndex" = next_index]);
             }
             self.next_index = next_index;
         } else {
@@ -120,19 +120,15 @@ impl Progress {
             (self.match_index, self.next_index) = (match_index, next_index.max(match_index + 1));
             applied!(
                 *options.displayed_rule(&rulebook::MATCH_INDEX),
-                ["follower" = follower],
-                ["matchIndex" = match_index],
+                [Follower = follower],
+                [MatchIndex = match_index],
                 ["nextIndex" = self.next_index]
             );
             return Update::MatchRaised(match_index);
         }
         // In Figure 2, a late response never lowers matchIndex.
         if options.has_variant(Variant::MatchCanDecrease) && index < match_index {
-            applied!(
-                *Variant::MatchCanDecrease.rule(),
-                ["follower" = follower],
-                ["new" = index, "matchIndex" = match_index]
-            );
+            applied!(*Variant::MatchCanDecrease.rule(), [Follower = follower], [New = index, MatchIndex = match_index]);
             self.match_index = index;
             return Update::MatchLowered(index);
         }
@@ -188,8 +184,8 @@ impl Progress {
             // no longer knows how much of its log matches.
             applied!(
                 rulebook::LOST_ENTRIES,
-                ["follower" = follower],
-                ["prevLogIndex" = prev_log_index, "matchIndex" = match_index]
+                [Follower = follower],
+                [PrevLogIndex = prev_log_index, MatchIndex = match_index]
             );
             self.match_index = 0;
             hinted_index.min(prev_log_index.saturating_sub(1))
@@ -202,8 +198,8 @@ impl Progress {
         (self.next_index, self.is_streaming, self.is_waiting) = (new_prev_log_index + 1, false, false);
         applied!(
             *options.displayed_rule(&rulebook::NEXT_INDEX),
-            ["follower" = follower],
-            ["new" = self.next_index, "nextIndex" = next_index]
+            [Follower = follower],
+            [New = self.next_index, "nextIndex" = next_index]
         );
         Update::Retry(self.next_index)
     }

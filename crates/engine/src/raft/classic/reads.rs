@@ -60,7 +60,7 @@ impl ClassicReplica {
 
     fn respond_to_client(&self, ticket: u32, response: ClientResponse, cx: &mut Cx<'_>) {
         match response {
-            ClientResponse::Done { offset, .. } => applied!(rulebook::RESPOND, ["index" = offset]),
+            ClientResponse::Done { offset, .. } => applied!(rulebook::RESPOND, [Index = offset]),
             ClientResponse::Expired => applied!(rulebook::SESSION_EXPIRED),
             ClientResponse::NotLeader { .. } | ClientResponse::Transferring { .. } | ClientResponse::Unknown => {}
         }
@@ -82,7 +82,7 @@ impl ClassicReplica {
                 cx.note(Note::ReadWaits);
             }
         } else if let Some(leader) = self.known_leader() {
-            applied!(rulebook::ASK_READ_INDEX, ["leaderId" = leader]);
+            applied!(rulebook::ASK_READ_INDEX, [LeaderId = leader]);
             self.pending_requests.push(PendingRequest { ticket, until: WaitCondition::ReadIndex { key } });
             cx.note(Note::AsksForReadIndex { to: leader });
             cx.send(leader, ClassicMessage::ReadIndex { ticket });
@@ -171,7 +171,7 @@ impl ClassicReplica {
             || !check!(
                 rulebook::READ_AFTER_COMMIT,
                 self.commit_index >= leader.first_index,
-                ["commitIndex" = self.commit_index, "firstIndexOfTerm" = leader.first_index]
+                [CommitIndex = self.commit_index, "firstIndexOfTerm" = leader.first_index]
             ) && self.options.enforces(Rule::OwnEntryForReads)
         {
             return;
@@ -203,7 +203,7 @@ impl ClassicReplica {
             match read.reader {
                 Reader::Client { ticket, key } => self.wait_for_applied(ticket, index, key, cx),
                 Reader::Follower { id, ticket } => {
-                    applied!(rulebook::SEND_READ_INDEX, ["follower" = id], ["readIndex" = index]);
+                    applied!(rulebook::SEND_READ_INDEX, [Follower = id], ["readIndex" = index]);
                     cx.send(id, ClassicMessage::ReadIndexResponse { ticket, index: Some(index) });
                 }
             }

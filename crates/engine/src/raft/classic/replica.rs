@@ -27,7 +27,7 @@ use super::state::{Disk, Role};
 use super::variant::Variant;
 use super::waiting::PendingRequest;
 use crate::executor::{MICROS_PER_MILLI, NEVER};
-use crate::raft::checks::{applied, check, check_quorum};
+use crate::raft::checks::{ValueName, applied, check, check_quorum};
 use crate::raft::context::{Context, Purpose};
 use crate::raft::digest::Encoder;
 use crate::raft::ids::{ReplicaId, ReplicaSet};
@@ -211,7 +211,7 @@ impl ClassicReplica {
 
     /// Checks that a message is not from an earlier term (§5.1).
     pub(super) fn check_term(&self, term: u32) -> bool {
-        check!(rulebook::CURRENT_TERM, term >= self.current_term, ["term" = term, "currentTerm" = self.current_term])
+        check!(rulebook::CURRENT_TERM, term >= self.current_term, [Term = term, "currentTerm" = self.current_term])
     }
 
     /// The voters, with the quorum that commits an entry or confirms a leader.
@@ -254,7 +254,7 @@ impl ClassicReplica {
 
     fn arm_check_quorum(&mut self, cx: &mut Cx<'_>) {
         let window_us = u64::from(cx.settings.election_min_ms) * MICROS_PER_MILLI;
-        applied!(rulebook::QUORUM_TIMER, ["timeoutMs" = cx.settings.election_min_ms]);
+        applied!(rulebook::QUORUM_TIMER, [TimeoutMs = cx.settings.election_min_ms]);
         cx.arm(&mut self.timers, CHECK_QUORUM, window_us);
     }
 
@@ -286,7 +286,7 @@ impl ClassicReplica {
     fn adopt_term(&mut self, term: u32, cx: &mut Cx<'_>) {
         applied!(
             *self.options.displayed_rule(&rulebook::HIGHER_TERM),
-            ["term" = term, "currentTerm" = self.current_term]
+            [Term = term, "currentTerm" = self.current_term]
         );
         self.enter_term(term, self.voted_for.filter(|_| self.options.has_variant(Variant::KeepVoteAcrossTerms)), cx);
         if self.options.has_variant(Variant::ResetOnHigherTerm) {
@@ -359,7 +359,12 @@ impl ClassicReplica {
         let (voters, need) = (self.commit_quorum(), saturating_u8(self.commit_quorum().majority()));
         let Role::Leader { heard, .. } = &mut self.role else { return false };
         let have = saturating_u8(heard.len());
-        if !check_quorum(self.options.displayed_rule(&rulebook::CHECK_QUORUM), "heardFrom", *heard, voters) {
+        if !check_quorum(
+            self.options.displayed_rule(&rulebook::CHECK_QUORUM),
+            ValueName::HeardFrom.label(),
+            *heard,
+            voters,
+        ) {
             self.become_follower(self.current_term, None, Cause::QuorumLost, cx);
             return true;
         }
@@ -417,8 +422,8 @@ impl Replica for ClassicReplica {
         applied!(
             *replica.options.displayed_rule(&rulebook::RESTART),
             ["currentTerm" = replica.current_term],
-            ["votedFor" = replica.voted_for],
-            ["commitIndex" = replica.commit_index]
+            [VotedFor = replica.voted_for],
+            [CommitIndex = replica.commit_index]
         );
         replica.apply_configuration(cx);
         replica.reset_election_timer(cx);
@@ -487,7 +492,7 @@ impl Replica for ClassicReplica {
         };
         let snapshot_interval = u64::from(cx.settings.snapshot_every);
         if before < self.commit_index {
-            applied!(rulebook::APPLY, ["commitIndex" = self.commit_index, "lastApplied" = before]);
+            applied!(rulebook::APPLY, [CommitIndex = self.commit_index, "lastApplied" = before]);
         }
         while let Some(entry) =
             self.log.get(self.listener.next_offset()).filter(|_| self.listener.next_offset() < self.commit_index)
@@ -531,7 +536,7 @@ impl Replica for ClassicReplica {
                     return Err(AppendError::NotLeader { epoch }.into());
                 }
                 if epoch < self.current_term {
-                    check!(rulebook::CURRENT_TERM, false, ["term" = epoch, "currentTerm" = self.current_term]);
+                    check!(rulebook::CURRENT_TERM, false, [Term = epoch, "currentTerm" = self.current_term]);
                     return Err(AppendError::NotLeader { epoch }.into());
                 }
                 if let Some(to) = self.blocking_transfer(|_| true) {

@@ -36,7 +36,7 @@ impl ClassicReplica {
             count += 1;
         }
         cx.persist();
-        applied!(rulebook::CLIENT_COMMAND, ["index" = self.last_index()], ["term" = self.current_term]);
+        applied!(rulebook::CLIENT_COMMAND, [Index = self.last_index()], [Term = self.current_term]);
         cx.note(Note::Took { index: self.last_index(), count });
         // A sole voter commits without any response.
         self.advance_commit(cx);
@@ -56,7 +56,7 @@ impl ClassicReplica {
 
     /// Sends AppendEntries to every follower, to prevent election timeouts (§5.2).
     fn send_heartbeats(&mut self, cx: &mut Cx<'_>) {
-        applied!(rulebook::HEARTBEAT, ["term" = self.current_term], ["leaderCommit" = self.commit_index]);
+        applied!(rulebook::HEARTBEAT, [Term = self.current_term], [LeaderCommit = self.commit_index]);
         self.begin_round(cx);
         let mut heartbeats = 0;
         for follower in self.receivers.iter() {
@@ -89,7 +89,7 @@ impl ClassicReplica {
         let entries = self.log.read_at_most(prev_log_index, cx.settings.batch.min(synced_count));
         let count = entries.as_ref().map_or(0, |records| records.entries().len() as u64);
         if count > 0 {
-            applied!(rulebook::SEND_ENTRIES, ["follower" = follower], ["nextIndex" = next_index]);
+            applied!(rulebook::SEND_ENTRIES, [Follower = follower], ["nextIndex" = next_index]);
         }
         progress.mark_in_flight(follower, count, self.options);
 
@@ -149,11 +149,11 @@ impl ClassicReplica {
             }
             Update::MatchLowered(index) => cx.note(Note::Matched { by: follower, index }),
             Update::Contradicted(match_index) => {
-                applied!(rulebook::NO_PROGRESS, ["follower" = follower]);
+                applied!(rulebook::NO_PROGRESS, [Follower = follower]);
                 cx.note(Note::Contradicts { by: follower, matched: match_index });
             }
             Update::NothingNew => {
-                applied!(rulebook::NO_PROGRESS, ["follower" = follower]);
+                applied!(rulebook::NO_PROGRESS, [Follower = follower]);
                 cx.note(Note::NothingNew { by: follower });
             }
         }
@@ -164,14 +164,14 @@ impl ClassicReplica {
         let Some(leader) = self.leader_state().filter(|_| self.commit_index < self.last_index()) else { return };
         let index = self.majority_match_index(leader);
         let rule = self.options.displayed_rule(&rulebook::MAJORITY_MATCH);
-        if !check!(*rule, index > self.commit_index, ["N" = index, "commitIndex" = self.commit_index]) {
+        if !check!(*rule, index > self.commit_index, [N = index, CommitIndex = self.commit_index]) {
             return;
         }
         let term = self.term_at(index);
         if !term.is_some_and(|term| self.check_own_term(leader, EntryId { term, index })) {
             return cx.note(Note::OlderTerm { index, term: term.unwrap_or(0), current: self.current_term });
         }
-        applied!(rulebook::COMMIT, ["commitIndex" = index]);
+        applied!(rulebook::COMMIT, [CommitIndex = index]);
         self.commit_index = index;
         cx.note(Note::Committed { to: index, by_counting: true });
         cx.notify();
@@ -212,7 +212,7 @@ impl ClassicReplica {
             && configuration_index <= self.commit_index
             && leader.is_stored_on_all(index);
         if commits {
-            applied!(*Variant::CommitIfOnAll.rule(), ["N" = index]);
+            applied!(*Variant::CommitIfOnAll.rule(), [N = index]);
         }
         commits
     }
@@ -280,8 +280,8 @@ impl ClassicReplica {
 /// Whether the leader uses a response from `term`. In Figure 2, it uses only the responses from its own term.
 fn check_response_term(term: u32, current_term: u32, options: RuleOptions) -> bool {
     if term < current_term && options.has_variant(Variant::UseStaleResponses) {
-        applied!(*Variant::UseStaleResponses.rule(), ["term" = term, "currentTerm" = current_term]);
+        applied!(*Variant::UseStaleResponses.rule(), [Term = term, "currentTerm" = current_term]);
         return true;
     }
-    check!(rulebook::CURRENT_TERM, term >= current_term, ["term" = term, "currentTerm" = current_term])
+    check!(rulebook::CURRENT_TERM, term >= current_term, [Term = term, "currentTerm" = current_term])
 }

@@ -12,7 +12,7 @@ use super::replica::{ClassicReplica, Cx};
 use super::rulebook;
 use super::variant::Variant;
 use crate::executor::MICROS_PER_MILLI;
-use crate::raft::checks::{ProtocolRule, applied, check};
+use crate::raft::checks::{ProtocolRule, ValueName, applied, check};
 use crate::raft::ids::ReplicaId;
 use crate::raft::rule::Rule;
 
@@ -68,21 +68,21 @@ impl ClassicReplica {
         let contact_us = if self.is_leader() { Some(cx.now_us) } else { self.leader_contact_us };
         let elapsed_ms = contact_us.map(|at_us| cx.now_us.saturating_sub(at_us) / MICROS_PER_MILLI);
         let is_restart = self.is_contact_assumed && contact_us.is_some() && !self.is_leader();
-        let elapsed_name = if is_restart { "sinceRestartMs" } else { "sinceContactMs" };
+        let elapsed_name = if is_restart { ValueName::SinceRestartMs } else { ValueName::SinceContactMs };
         check!(
             *rule,
             !self.has_recent_leader_contact(candidate, cx.settings, cx.now_us),
-            ["leaderId" = self.leader()],
+            [LeaderId = self.leader()],
             ["candidateId" = candidate],
-            [elapsed_name = elapsed_ms],
-            ["minTimeoutMs" = cx.settings.election_min_ms]
+            [{ elapsed_name.label() } = elapsed_ms],
+            [MinTimeoutMs = cx.settings.election_min_ms]
         )
     }
 
     /// The other candidate that has this node's vote in the current term.
     pub(super) fn conflicting_vote(&self, candidate: ReplicaId) -> Option<ReplicaId> {
         let other = self.voted_for.filter(|&voted| voted != candidate);
-        check!(rulebook::ONE_VOTE, other.is_none(), ["votedFor" = self.voted_for], ["candidateId" = candidate]);
+        check!(rulebook::ONE_VOTE, other.is_none(), [VotedFor = self.voted_for], ["candidateId" = candidate]);
         other.filter(|_| self.options.enforces(Rule::OneVote))
     }
 
@@ -102,8 +102,8 @@ impl ClassicReplica {
         check!(
             *self.options.displayed_rule(&rulebook::UP_TO_DATE),
             is_up_to_date,
-            ["lastLogTerm" = last_log.term, "own" = own.term],
-            ["lastLogIndex" = last_log.index, "own" = own.index]
+            [LastLogTerm = last_log.term, Own = own.term],
+            [LastLogIndex = last_log.index, Own = own.index]
         ) || !self.options.enforces(Rule::CompareLogs)
     }
 
@@ -114,7 +114,7 @@ impl ClassicReplica {
             self.is_vote_unsaved = !self.options.enforces(Rule::VoteOnDisk);
             cx.persist();
         }
-        applied!(*self.options.displayed_rule(&rulebook::GRANT_VOTE), ["votedFor" = self.voted_for]);
+        applied!(*self.options.displayed_rule(&rulebook::GRANT_VOTE), [VotedFor = self.voted_for]);
         // A leader has no election timer. It grants a second vote only if `Rule::OneVote` is disabled.
         if !self.options.has_variant(Variant::NoResetOnVote) && !self.is_leader() {
             self.reset_election_timer(cx);

@@ -30,7 +30,7 @@ impl ClassicReplica {
 
     /// The leader to which a follower can forward a request.
     pub(super) fn known_leader(&self) -> Option<ReplicaId> {
-        check!(rulebook::KNOWN_LEADER, self.leader().is_some(), ["leaderId" = self.leader()]);
+        check!(rulebook::KNOWN_LEADER, self.leader().is_some(), [LeaderId = self.leader()]);
         self.leader()
     }
 
@@ -64,7 +64,7 @@ impl ClassicReplica {
             rulebook::TRANSFER_TARGET,
             valid_target.is_some(),
             ["target" = target],
-            ["leaderId" = self.id],
+            [LeaderId = self.id],
             ["voters" = members.voters]
         );
         let to = valid_target.ok_or(RequestError::NotATarget)?;
@@ -92,7 +92,7 @@ impl ClassicReplica {
         };
         let is_caught_up = self.role.progress_mut(transfer.to).is_some_and(|progress| {
             let match_index = progress.match_index;
-            check!(rulebook::TRANSFER, match_index == last, ["matchIndex" = match_index, "lastLogIndex" = last])
+            check!(rulebook::TRANSFER, match_index == last, [MatchIndex = match_index, LastLogIndex = last])
         });
         if is_caught_up || !self.options.enforces(Rule::TransferWhenCaughtUp) {
             (transfer.is_timeout_now_sent, self.extensions.has_sent_timeout_now) = (true, true);

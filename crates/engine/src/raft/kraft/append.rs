@@ -53,7 +53,7 @@ impl KRaftReplica {
         if self.timers.deadline_us(LINGER) == NEVER {
             cx.arm(&mut self.timers, LINGER, u64::from(cx.settings.linger_ms) * MICROS_PER_MILLI);
         }
-        applied!(rulebook::ACCUMULATE, ["records" = count], ["offset" = offset]);
+        applied!(rulebook::ACCUMULATE, [Records = count], [Offset = offset]);
         cx.note(Note::AppendTaken { offset, count });
         Ok(offset)
     }
@@ -85,13 +85,13 @@ impl KRaftReplica {
         let old_end = self.log.end_offset();
         if starts_epoch {
             self.log.append_batch(self.epoch, &self.first_records(granting));
-            applied!(rulebook::LEADER_CHANGE, ["offset" = old_end]);
+            applied!(rulebook::LEADER_CHANGE, [Offset = old_end]);
             cx.note(Note::LeaderChangeAppended { offset: old_end });
         }
         if drains {
             self.log.append_entries(self.accumulator.entries());
             let count = u16::try_from(self.accumulator.len()).unwrap_or(u16::MAX);
-            applied!(rulebook::APPEND_BATCH, ["records" = count], ["logEndOffset" = self.log.end_offset()]);
+            applied!(rulebook::APPEND_BATCH, [Records = count], [LogEndOffset = self.log.end_offset()]);
             cx.note(Note::Drained { count, end_offset: self.log.end_offset() });
             self.accumulator.clear();
             cx.disarm(&mut self.timers, LINGER);

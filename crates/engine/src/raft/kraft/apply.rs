@@ -15,7 +15,7 @@ impl KRaftReplica {
         if let Some(high_watermark) = self.high_watermark {
             let applied_end = self.listener.next_offset();
             if applied_end < high_watermark {
-                applied!(rulebook::APPLY, ["highWatermark" = high_watermark, "appliedOffset" = applied_end]);
+                applied!(rulebook::APPLY, [HighWatermark = high_watermark, "appliedOffset" = applied_end]);
             }
             // Reset the state machine to the latest snapshot, and apply the records after it. The reset is needed only
             // after a restart, when the state machine is empty. At other times it is harmless: some records are applied

@@ -82,8 +82,8 @@ impl KRaftReplica {
         let is_in_log = check!(
             rulebook::IN_LOG,
             offset > 0 && !is_behind_log,
-            ["fetchOffset" = offset, "logStartOffset" = start],
-            ["lastFetchedEpoch" = epoch, "snapshotEpoch" = oldest.epoch]
+            [FetchOffset = offset, "logStartOffset" = start],
+            [LastFetchedEpoch = epoch, "snapshotEpoch" = oldest.epoch]
         );
         (!is_in_log).then_some(latest)
     }
@@ -201,7 +201,7 @@ impl KRaftReplica {
             cx.fail(Fault::SnapshotMismatch);
             return;
         }
-        applied!(rulebook::INSTALL_SNAPSHOT, ["endOffset" = id.end_offset], ["epoch" = id.epoch]);
+        applied!(rulebook::INSTALL_SNAPSHOT, ["endOffset" = id.end_offset], [Epoch = id.epoch]);
         self.log = Log::after(id);
         self.flushed = id.end_offset;
         self.high_watermark = Some(id.end_offset);

@@ -80,16 +80,16 @@ impl KRaftReplica {
         let voters = self.voters.all();
         // Show the directory ids only if they are the reason why the check fails.
         if is_voter || !voters.contains(id) {
-            return check!(*rule, is_voter, [name = id], ["voters" = voters]);
+            return check!(*rule, is_voter, [{ name } = id], ["voters" = voters]);
         }
         let listed = self.address_of(id).directory;
-        check!(*rule, is_voter, [name = id], ["voters" = voters], ["directoryId" = directory, "listed" = listed])
+        check!(*rule, is_voter, [{ name } = id], ["voters" = voters], ["directoryId" = directory, "listed" = listed])
     }
 
     /// Checks that this replica is the leader of `epoch`.
     pub(super) fn check_is_leader(&self, epoch: i32) -> bool {
         let is_leader = epoch == self.signed_epoch() && matches!(self.role, Role::Leader { .. });
-        check!(rulebook::ONLY_LEADER, is_leader, ["state" = self.role.kind()], ["epoch" = epoch, "own" = self.epoch])
+        check!(rulebook::ONLY_LEADER, is_leader, ["state" = self.role.kind()], [Epoch = epoch, Own = self.epoch])
     }
 
     /// The directory id in this replica's requests; 0 for a static quorum that cannot be upgraded.
@@ -178,7 +178,7 @@ impl KRaftReplica {
     ///
     /// Follows `KafkaRaftClient.validateLeaderOnlyRequest`.
     pub(super) fn check_leader_request(&self, from: ReplicaId, epoch: i32, cx: &mut Cx<'_>) -> Result<(), ErrorCode> {
-        if !check!(rulebook::CURRENT_EPOCH, epoch >= self.signed_epoch(), ["epoch" = epoch, "own" = self.epoch]) {
+        if !check!(rulebook::CURRENT_EPOCH, epoch >= self.signed_epoch(), [Epoch = epoch, Own = self.epoch]) {
             cx.note(Note::Fenced { from, epoch: u32::try_from(epoch).unwrap_or(0) });
             return Err(ErrorCode::FencedLeaderEpoch);
         }
@@ -280,7 +280,7 @@ impl KRaftReplica {
         }
         // A change requires a high watermark, which the leader has only once it has committed a record of its own
         // epoch. A change made before that commit could conflict with an uncommitted change of an earlier leader.
-        check!(rulebook::CHANGE_AFTER_COMMIT, self.high_watermark.is_some(), ["highWatermark" = self.high_watermark]);
+        check!(rulebook::CHANGE_AFTER_COMMIT, self.high_watermark.is_some(), [HighWatermark = self.high_watermark]);
         let high_watermark = self.high_watermark.ok_or(ChangeError::NothingCommitted)?;
         let is_dynamic = self.membership.as_ref().is_some_and(VoterSetHistory::is_dynamic_quorum);
         // In a static quorum, UpdateRaftVoter writes no record. The leader only remembers the reported key and
@@ -302,7 +302,7 @@ impl KRaftReplica {
         let membership = self.membership.as_ref().filter(|_| is_dynamic).ok_or(ChangeError::Configured)?;
         // The previous voters record must be committed, even if its request is no longer pending.
         let is_committed = |offset: u64| {
-            check!(rulebook::ONE_CHANGE, offset < high_watermark, ["offset" = offset, "highWatermark" = high_watermark])
+            check!(rulebook::ONE_CHANGE, offset < high_watermark, [Offset = offset, HighWatermark = high_watermark])
         };
         if !membership.last_record_offset().is_none_or(is_committed) && one_change {
             return Err(ChangeError::LastNotCommitted);

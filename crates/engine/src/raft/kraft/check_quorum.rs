@@ -85,7 +85,7 @@ impl KRaftReplica {
 
     fn arm_check_quorum(&mut self, timeout_us: u64, cx: &mut Cx<'_>) {
         if cx.settings.rules.check_quorum {
-            applied!(rulebook::QUORUM_TIMER, ["timeoutMs" = timeout_us / MICROS_PER_MILLI]);
+            applied!(rulebook::QUORUM_TIMER, [TimeoutMs = timeout_us / MICROS_PER_MILLI]);
             cx.arm(&mut self.timers, CHECK_QUORUM, timeout_us);
         }
     }

@@ -134,7 +134,7 @@ impl Replica for KRaftReplica {
                     cx.disarm(&mut self.timers, ELECTION);
                     cx.arm(&mut self.timers, SHUTDOWN, timeout_us);
                     let timeout_ms = u32::try_from(timeout_us / MICROS_PER_MILLI).unwrap_or(u32::MAX);
-                    applied!(rulebook::SHUTDOWN, ["timeoutMs" = timeout_ms]);
+                    applied!(rulebook::SHUTDOWN, [TimeoutMs = timeout_ms]);
                     cx.note(Note::ShutdownAsked { timeout_ms });
                 }
                 Ok(None)

@@ -66,7 +66,7 @@ impl KRaftReplica {
             fetch.arrival_high_watermark = own_high_watermark;
             applied!(
                 rulebook::LONG_POLL,
-                ["fetchOffset" = fetch.offset, "logEndOffset" = self.log.end_offset()],
+                [FetchOffset = fetch.offset, LogEndOffset = self.log.end_offset()],
                 ["maxWaitMs" = max_wait_ms]
             );
             cx.note(Note::Parked { from: fetch.from, offset: fetch.offset.unsigned_abs() });
@@ -114,8 +114,8 @@ impl KRaftReplica {
             rulebook::CONSISTENCY,
             diverging.is_none(),
             ["replicaId" = fetch.from],
-            ["lastFetchedEpoch" = last_epoch, "own" = self.log.end_offset_for_epoch(last_epoch).epoch],
-            ["fetchOffset" = offset, "epochEndOffset" = self.log.end_offset_for_epoch(last_epoch).end_offset]
+            [LastFetchedEpoch = last_epoch, Own = self.log.end_offset_for_epoch(last_epoch).epoch],
+            [FetchOffset = offset, "epochEndOffset" = self.log.end_offset_for_epoch(last_epoch).end_offset]
         );
         if let Some(diverging) = diverging {
             cx.note(Note::ToldDiverging { to: fetch.from, epoch: diverging.epoch, end_offset: diverging.end_offset });
@@ -184,7 +184,7 @@ impl KRaftReplica {
         if !check!(
             rulebook::OWN_EPOCH,
             majority_end > *epoch_start,
-            ["majorityOffset" = majority_end, "epochStartOffset" = *epoch_start]
+            [MajorityOffset = majority_end, "epochStartOffset" = *epoch_start]
         ) && cx.settings.rules.own_epoch
         {
             if majority_end > 0 && self.high_watermark.is_none() {
@@ -197,7 +197,7 @@ impl KRaftReplica {
             check!(
                 rulebook::MAJORITY_OFFSET,
                 majority_end > current,
-                ["majorityOffset" = majority_end, "highWatermark" = current]
+                [MajorityOffset = majority_end, HighWatermark = current]
             );
         }
         match self.high_watermark {
@@ -209,7 +209,7 @@ impl KRaftReplica {
                 }
             }
             _ => {
-                applied!(rulebook::HIGH_WATERMARK, ["highWatermark" = majority_end]);
+                applied!(rulebook::HIGH_WATERMARK, [HighWatermark = majority_end]);
                 self.high_watermark = Some(majority_end);
                 self.max_high_watermark = self.max_high_watermark.max(majority_end);
                 cx.notify();
@@ -312,12 +312,12 @@ impl KRaftReplica {
                     check!(
                         rulebook::KEEP_COMMITTED,
                         false,
-                        ["offset" = new_end.min(diverging.end_offset), "committedOffset" = committed]
+                        [Offset = new_end.min(diverging.end_offset), "committedOffset" = committed]
                     );
                     cx.fail(Fault::TruncationBelowHighWatermark { offset: new_end, high_watermark: committed });
                     return true;
                 }
-                applied!(rulebook::TRUNCATE, ["offset" = new_end, "logEndOffset" = self.log.end_offset()]);
+                applied!(rulebook::TRUNCATE, [Offset = new_end, LogEndOffset = self.log.end_offset()]);
                 self.log.truncate(new_end);
                 self.flushed = self.flushed.min(new_end);
                 self.truncate_voters(self.log.end_offset(), cx);
@@ -351,7 +351,7 @@ impl KRaftReplica {
                 }
                 let end_offset = self.log.end_offset();
                 if count > 0 {
-                    applied!(rulebook::APPEND, ["records" = count], ["logEndOffset" = end_offset]);
+                    applied!(rulebook::APPEND, [Records = count], [LogEndOffset = end_offset]);
                 }
                 self.read_voters(old_end, cx);
                 cx.note(if count == 0 { Note::UpToDate { end_offset } } else { Note::Appended { count, end_offset } });
@@ -365,7 +365,7 @@ impl KRaftReplica {
                     if self.high_watermark.is_none_or(|current| to > current) {
                         applied!(
                             rulebook::FOLLOWER_WATERMARK,
-                            ["highWatermark" = leader_high_watermark, "logEndOffset" = end_offset]
+                            [HighWatermark = leader_high_watermark, LogEndOffset = end_offset]
                         );
                         self.high_watermark = Some(to);
                         self.max_high_watermark = self.max_high_watermark.max(to);
@@ -389,8 +389,8 @@ fn report_response(to: ReplicaId, body: &Body) {
         applied!(
             rulebook::SERVE_FETCH,
             ["replicaId" = to],
-            ["records" = records.as_ref().map_or(0, |records| records.entries().len() as u64)],
-            ["highWatermark" = *high_watermark]
+            [Records = records.as_ref().map_or(0, |records| records.entries().len() as u64)],
+            [HighWatermark = *high_watermark]
         );
     }
 }

@@ -75,7 +75,7 @@ impl KRaftReplica {
             replica.voters = Voters::new(membership.latest().ids());
         }
         let voters = replica.voters;
-        applied!(rulebook::RESTART, ["epoch" = quorum.epoch], ["votedId" = quorum.voted], ["leaderId" = quorum.leader]);
+        applied!(rulebook::RESTART, [Epoch = quorum.epoch], [VotedId = quorum.voted], [LeaderId = quorum.leader]);
         // Derive the role from the persisted election state, like Kafka's `QuorumState.initialize`.
         if quorum.epoch < replica.log.last_epoch() {
             // The election state is older than the log. The replica remains Unattached, in the log's last epoch.
@@ -167,7 +167,7 @@ impl KRaftReplica {
         };
         applied!(
             rulebook::SHUTDOWN_END,
-            ["leaderId" = self.leader()],
+            [LeaderId = self.leader()],
             ["timedOut" = outcome == ShutdownOutcome::TimedOut]
         );
         self.shutdown = Some(Shutdown::Ended(outcome));

@@ -124,7 +124,7 @@ impl KRaftReplica {
             return true;
         }
         if self.timers.is_expired(CHECK_QUORUM, cx.now_us) {
-            applied!(rulebook::CHECK_QUORUM, ["timeoutMs" = cx.settings.check_quorum_us() / MICROS_PER_MILLI]);
+            applied!(rulebook::CHECK_QUORUM, [TimeoutMs = cx.settings.check_quorum_us() / MICROS_PER_MILLI]);
             self.become_resigned(Cause::QuorumLost, cx);
             return true;
         }
@@ -152,7 +152,7 @@ impl KRaftReplica {
         self.send_end_quorum_epoch(cx);
         let is_expired = self.timers.is_expired(ELECTION, cx.now_us);
         if is_expired {
-            applied!(rulebook::RESIGNED_TIMEOUT, ["epoch" = self.epoch + 1]);
+            applied!(rulebook::RESIGNED_TIMEOUT, [Epoch = self.epoch + 1]);
             self.become_unattached(self.epoch + 1, Cause::ElectionTimeout, cx);
         }
         is_expired
@@ -193,7 +193,7 @@ impl KRaftReplica {
             match self.role {
                 Role::Follower { download: Some(download), .. } => self.send_snapshot_fetch(leader, download, cx),
                 _ => {
-                    applied!(rulebook::FETCH, ["fetchOffset" = self.log.end_offset()]);
+                    applied!(rulebook::FETCH, [FetchOffset = self.log.end_offset()]);
                     self.send_fetch(leader, cx);
                 }
             }

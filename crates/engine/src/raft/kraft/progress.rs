@@ -31,7 +31,7 @@ impl KRaftReplica {
             cx.note(Note::FellBack { from, before, now: offset });
         }
         if replica.end_offset != Some(offset) {
-            applied!(rulebook::FETCH_OFFSET, ["replicaId" = from], ["fetchOffset" = offset]);
+            applied!(rulebook::FETCH_OFFSET, ["replicaId" = from], [FetchOffset = offset]);
         }
         replica.end_offset = Some(offset);
         // A replica is caught up if it has the leader's whole log. Under continuous writes, that may never happen. So
@@ -82,7 +82,7 @@ impl KRaftReplica {
                 && let Some(selected) = self.make_primary(id, directory)
                 && selected.end_offset != previous.end_offset
             {
-                applied!(rulebook::FETCH_OFFSET, ["replicaId" = id], ["fetchOffset" = selected.end_offset]);
+                applied!(rulebook::FETCH_OFFSET, ["replicaId" = id], [FetchOffset = selected.end_offset]);
             }
         }
     }

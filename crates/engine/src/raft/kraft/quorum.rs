@@ -22,7 +22,7 @@ impl KRaftReplica {
     /// Returns the epoch of a BeginQuorumEpoch or EndQuorumEpoch request, or the error code for the response if that
     /// epoch is outdated.
     fn check_leadership_request(&self, from: ReplicaId, epoch: i32, cx: &mut Cx<'_>) -> Result<u32, ErrorCode> {
-        if !check!(rulebook::CURRENT_EPOCH, epoch >= self.signed_epoch(), ["epoch" = epoch, "own" = self.epoch]) {
+        if !check!(rulebook::CURRENT_EPOCH, epoch >= self.signed_epoch(), [Epoch = epoch, Own = self.epoch]) {
             let epoch = u32::try_from(epoch).unwrap_or(0);
             cx.note(Note::Fenced { from, epoch });
             return Err(ErrorCode::FencedLeaderEpoch);
@@ -60,13 +60,13 @@ impl KRaftReplica {
         let Address { voter, directory, .. } = address;
         let has_id = voter.is_none_or(|voter| voter == self.id);
         if directory == 0 {
-            return check!(rulebook::VOTER_KEY, has_id, ["voterId" = voter, "own" = self.id]);
+            return check!(rulebook::VOTER_KEY, has_id, ["voterId" = voter, Own = self.id]);
         }
         check!(
             rulebook::VOTER_KEY,
             has_id && directory == self.directory,
-            ["voterId" = voter, "own" = self.id],
-            ["directoryId" = directory, "own" = self.directory]
+            ["voterId" = voter, Own = self.id],
+            ["directoryId" = directory, Own = self.directory]
         )
     }
 
@@ -125,7 +125,7 @@ impl KRaftReplica {
     /// Builds the header of a BeginQuorumEpoch or EndQuorumEpoch response, and records a success for display.
     fn acknowledge(&self, error: ErrorCode) -> ResponseHeader {
         if error == ErrorCode::None {
-            applied!(rulebook::ACKNOWLEDGE, ["epoch" = self.epoch], ["leaderId" = self.leader()]);
+            applied!(rulebook::ACKNOWLEDGE, [Epoch = self.epoch], [LeaderId = self.leader()]);
         }
         self.response_header(error)
     }
@@ -281,7 +281,7 @@ impl KRaftReplica {
             return Some(false);
         }
         // Ignore a response from a peer whose epoch is behind.
-        if !check!(rulebook::CURRENT_EPOCH, epoch >= self.epoch, ["epoch" = epoch, "own" = self.epoch])
+        if !check!(rulebook::CURRENT_EPOCH, epoch >= self.epoch, [Epoch = epoch, Own = self.epoch])
             || header.error == ErrorCode::UnknownLeaderEpoch
         {
             cx.note(Note::OldAnswer { from, epoch });

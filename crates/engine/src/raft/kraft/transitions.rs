@@ -77,7 +77,7 @@ impl KRaftReplica {
     pub(super) fn reset_fetch_timer(&mut self, cx: &mut Cx<'_>) {
         if let Role::Follower { has_fetched, leader_resigned, .. } = &mut self.role {
             (*has_fetched, *leader_resigned) = (true, false);
-            applied!(rulebook::FETCH_TIMER, ["timeoutMs" = cx.settings.fetch_timeout_ms]);
+            applied!(rulebook::FETCH_TIMER, [TimeoutMs = cx.settings.fetch_timeout_ms]);
             cx.arm(&mut self.timers, FETCH, cx.settings.fetch_timeout_us());
         }
     }
@@ -119,7 +119,7 @@ impl KRaftReplica {
             self.clear_leader_state(cx);
         }
         self.epoch = epoch;
-        applied!(rulebook::UNATTACHED, ["epoch" = epoch]);
+        applied!(rulebook::UNATTACHED, [Epoch = epoch]);
         self.role = Role::Unattached { leader };
         self.disarm_follower_timers(cx);
         if !self.is_voter() {
@@ -159,7 +159,7 @@ impl KRaftReplica {
         self.was_unattached = from == RoleKind::Unattached;
         self.disarm_follower_timers(cx);
         if cx.settings.rules.pre_vote {
-            applied!(rulebook::PRE_VOTE, ["epoch" = self.epoch]);
+            applied!(rulebook::PRE_VOTE, [Epoch = self.epoch]);
         }
         self.role = Role::Prospective {
             leader,
@@ -182,7 +182,7 @@ impl KRaftReplica {
         assert_eq!(from, RoleKind::Prospective, "Candidate from {from:?}");
         self.epoch += 1;
         (self.voted, self.voted_directory) = (Some(self.id), self.sender_directory());
-        applied!(rulebook::START_ELECTION, ["epoch" = self.epoch], ["votedId" = self.voted]);
+        applied!(rulebook::START_ELECTION, [Epoch = self.epoch], [VotedId = self.voted]);
         self.role = Role::Candidate {
             tally: Tally { granted: ReplicaSet::only(self.id), refused: ReplicaSet::default() },
             is_lost: false,
@@ -206,7 +206,7 @@ impl KRaftReplica {
         let granting = tally.granted;
         assert!(self.voters.is_majority(granting), "Leader without a majority");
         let replicas = self.connections.replica_count();
-        applied!(rulebook::BECOME_LEADER, ["epoch" = self.epoch]);
+        applied!(rulebook::BECOME_LEADER, [Epoch = self.epoch]);
         self.log.start_epoch(self.epoch);
         self.role = Role::Leader {
             epoch_start: self.log.end_offset(),
@@ -245,7 +245,7 @@ impl KRaftReplica {
             (std::cmp::Reverse(end_offset), *id)
         });
         let successors = Successors::new(others);
-        applied!(rulebook::RESIGN, ["epoch" = self.epoch]);
+        applied!(rulebook::RESIGN, [Epoch = self.epoch]);
         self.high_watermark = None;
         self.role = Role::Resigned { unacked: self.voters.others(self.id), successors };
         self.clear_leader_state(cx);
@@ -270,7 +270,7 @@ impl KRaftReplica {
             self.clear_leader_state(cx);
         }
         self.epoch = epoch;
-        applied!(rulebook::FOLLOW_LEADER, ["leaderId" = leader], ["epoch" = epoch]);
+        applied!(rulebook::FOLLOW_LEADER, [LeaderId = leader], [Epoch = epoch]);
         self.role = Role::Follower { leader, has_fetched: false, leader_resigned: false, download: None };
         cx.disarm(&mut self.timers, ELECTION);
         self.arm_follower_timers(cx);
@@ -316,7 +316,7 @@ impl KRaftReplica {
             return;
         }
         if epoch > self.epoch {
-            applied!(rulebook::HIGHER_EPOCH, ["epoch" = epoch, "own" = self.epoch]);
+            applied!(rulebook::HIGHER_EPOCH, [Epoch = epoch, Own = self.epoch]);
         }
         // A leader id outside the cluster has no endpoints, and counts as no leader.
         match leader.filter(|leader| leader.0 < self.connections.replica_count()) {

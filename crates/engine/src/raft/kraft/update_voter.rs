@@ -188,7 +188,7 @@ impl KRaftReplica {
     }
 
     fn request_change(&mut self, leader: ReplicaId, change: Change, cx: &mut Cx<'_>) {
-        applied!(rulebook::REQUEST_CHANGE, ["leaderId" = leader]);
+        applied!(rulebook::REQUEST_CHANGE, [LeaderId = leader]);
         self.send_request(leader, Body::ChangeRequest(change), cx);
     }
 

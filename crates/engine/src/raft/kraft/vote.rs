@@ -41,8 +41,7 @@ impl KRaftReplica {
         if !is_last_epoch_valid || from == self.id {
             return self.reject_vote(from, pre_vote, Refusal::Invalid, theirs, ErrorCode::InvalidRequest, cx);
         }
-        if !check!(rulebook::CURRENT_EPOCH, request_epoch >= self.epoch, ["epoch" = request_epoch, "own" = self.epoch])
-        {
+        if !check!(rulebook::CURRENT_EPOCH, request_epoch >= self.epoch, [Epoch = request_epoch, Own = self.epoch]) {
             return self.reject_vote(from, pre_vote, Refusal::OldEpoch, theirs, ErrorCode::FencedLeaderEpoch, cx);
         }
         if request_epoch > self.epoch {
@@ -61,10 +60,10 @@ impl KRaftReplica {
         if pre_vote {
             applied!(rulebook::GRANT_PRE_VOTE, ["replicaId" = from]);
         } else if self.voted.is_none() && may_vote {
-            applied!(rulebook::GRANT_VOTE, ["votedId" = from]);
+            applied!(rulebook::GRANT_VOTE, [VotedId = from]);
             self.add_vote(from, address.sender, cx);
         } else {
-            applied!(rulebook::REPEAT_VOTE, ["votedId" = self.voted]);
+            applied!(rulebook::REPEAT_VOTE, [VotedId = self.voted]);
         }
         let (epoch, end) = self.log_position();
         // A vote for a second candidate is possible only if the user has disabled the rule `one_vote`.
@@ -99,8 +98,8 @@ impl KRaftReplica {
             let is_up_to_date = check!(
                 rulebook::UP_TO_DATE,
                 !theirs.is_behind(LogEnd { epoch, end }),
-                ["lastOffsetEpoch" = theirs.epoch, "own" = epoch],
-                ["lastOffset" = theirs.end, "own" = end]
+                [LastOffsetEpoch = theirs.epoch, Own = epoch],
+                [LastOffset = theirs.end, Own = end]
             );
             (!is_up_to_date && rules.compare_logs).then_some(Refusal::LogBehind)
         };
@@ -112,12 +111,12 @@ impl KRaftReplica {
                 check!(
                     rulebook::ONE_VOTE,
                     is_vote_available,
-                    ["votedId" = voted_id],
+                    [VotedId = voted_id],
                     ["replicaId" = from],
                     ["directoryId" = directory, "votedDirectoryId" = voted_directory]
                 )
             } else {
-                check!(rulebook::ONE_VOTE, is_vote_available, ["votedId" = self.voted], ["replicaId" = from])
+                check!(rulebook::ONE_VOTE, is_vote_available, [VotedId = self.voted], ["replicaId" = from])
             }
         };
         if pre_vote {
@@ -153,7 +152,7 @@ impl KRaftReplica {
             Role::Follower { leader, .. } => Some(Refusal::KnowsLeader(leader)),
             Role::Resigned { .. } => Some(Refusal::HasResigned),
         };
-        check!(rulebook::NO_LEADER, known_leader_refusal.is_none(), ["leaderId" = self.leader()]);
+        check!(rulebook::NO_LEADER, known_leader_refusal.is_none(), [LeaderId = self.leader()]);
         known_leader_refusal.or_else(compare_logs)
     }
 

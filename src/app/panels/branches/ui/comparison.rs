@@ -78,7 +78,7 @@ pub fn compared_run_view(
             <ClusterView
                 arrows={viewport.motion.arrows()}
                 scene={Rc::new(compared_run.scene().clone())}
-                request_receipt={viewport.request_receipt.clone()}
+                request_receipt={viewport.content.request_receipt.clone()}
                 layout={layout.clone()}
                 motion={viewport.motion.clone()}
                 selected={None::<Selected>}

@@ -3,7 +3,7 @@
 
 use crate::decision::{Decision, Outcome};
 use crate::explain::acknowledged;
-use crate::raft::checks::RuleName;
+use crate::raft::checks::{RuleName, ValueName};
 use crate::raft::{ReplicaId, ReplicaSet, RoleKind};
 use crate::report::wording;
 use crate::session::Session;
@@ -50,7 +50,7 @@ pub(super) fn commit_evidence(session: &Session, input: &HandledInput, leader: R
     // The offset after the entry in question. Offsets count from 0, so this is also the entry's Raft index.
     let end_offset = match decision.outcome {
         Outcome::Commit => input.after.status(leader)?.committed?,
-        Outcome::RefuseCommit => decision.checks.last(&[RuleName::MajorityMatch])?.number(&["N"])?,
+        Outcome::RefuseCommit => decision.checks.last(&[RuleName::MajorityMatch])?.number(&[ValueName::N])?,
         _ => return None,
     };
     // Only KRaft pulls entries from the leader.

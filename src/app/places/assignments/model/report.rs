@@ -209,21 +209,21 @@ fn table_by_rule(students: &[&Entry], rules: &[&'static ProtocolRule]) -> Table 
 
 impl Report {
     pub fn new(collection: &Collection) -> Self {
-        let mut rule_table = Vec::new();
+        let mut rules = Vec::new();
         for rule in collection.assignment.kinds().into_iter().flat_map(Kind::marked_rules) {
-            if !rule_table.contains(&rule) {
-                rule_table.push(rule);
+            if !rules.contains(&rule) {
+                rules.push(rule);
             }
         }
         let columns = vec![label!("assignment-id"), label!("assignment-notice"), label!("assignment-source")];
-        let (mut student_table, mut notice_table, mut notice_entry_indexes) =
+        let (mut counted_entries, mut notice_table, mut notice_entry_indexes) =
             (Vec::<&Entry>::new(), Table { column_names: columns, rows: Vec::new() }, Vec::<usize>::new());
         let mut student_entry_indexes = Vec::new();
         for (index, entry) in collection.entries.iter().enumerate() {
             if entry.is_counted() {
                 let row_index =
-                    student_table.partition_point(|other_entry| other_entry.student_key() < entry.student_key());
-                student_table.insert(row_index, entry);
+                    counted_entries.partition_point(|other_entry| other_entry.student_key() < entry.student_key());
+                counted_entries.insert(row_index, entry);
                 student_entry_indexes.insert(row_index, index);
             }
             let notice = entry.notice(collection.assignment.task_count());
@@ -242,9 +242,9 @@ impl Report {
             }
         }
         Self {
-            student_table: table_by_student(collection, &student_table, &rule_table),
+            student_table: table_by_student(collection, &counted_entries, &rules),
             student_entry_indexes,
-            rule_table: table_by_rule(&student_table, &rule_table),
+            rule_table: table_by_rule(&counted_entries, &rules),
             notice_table,
             notice_entry_indexes,
         }

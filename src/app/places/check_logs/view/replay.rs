@@ -144,6 +144,7 @@ pub fn scene(replay: &Replay) -> Scene {
         links: Vec::new(),
         client: None,
         changed_rules_notice: String::new(),
+        filtered_count: 0,
     }
 }
 

@@ -12,22 +12,22 @@ use crate::report::logs::proof::{ProofStep, proof_steps};
 use crate::trace::{FaultKind, Replay, Suspect, Violation};
 use std::rc::Rc;
 
-/// Maps a violation's code to the simulator's rule change that makes the same mistake. The stored counterexample for
-/// that change shows the user why the rule is needed for safety.
-fn changed_rule(code: &str, after_restart: bool) -> Option<RuleChange> {
-    Some(match (code, after_restart) {
-        ("two_votes", true) | ("lost_vote", _) => Variant::VolatileVote.into(),
-        ("stale_term_accepted", true) | ("lost_term", _) => Variant::VolatileTerm.into(),
-        ("lost_entries", true) => Rule::EntriesOnDisk.into(),
-        ("two_votes" | "two_leaders", _) => Rule::OneVote.into(),
-        ("no_majority", _) => Variant::CountStaleVotes.into(),
-        ("stale_term_accepted", _) => Rule::RefuseOldTerm.into(),
-        ("vote_for_older_log" | "committed_entry_replaced", _) => Rule::CompareLogs.into(),
-        ("accepted_without_match", _) => Rule::CheckPrev.into(),
-        ("lost_entries", _) => Rule::CutAtConflict.into(),
-        ("commit_beyond_match", _) => Variant::CommitToLogEnd.into(),
-        ("commit_old_term", _) => Rule::CountOwnTerm.into(),
-        ("commit_without_majority", _) => Variant::MatchFromLogEnd.into(),
+/// The simulator's rule change that makes the same mistake as a violation. The stored counterexample for that change
+/// shows the user why the rule is needed for safety.
+fn changed_rule(fault: FaultKind, after_restart: bool) -> Option<RuleChange> {
+    Some(match (fault, after_restart) {
+        (FaultKind::VotedTwice { .. }, true) | (FaultKind::ForgotVote { .. }, _) => Variant::VolatileVote.into(),
+        (FaultKind::ObeyedOldLeader { .. }, true) | (FaultKind::ForgotTerm { .. }, _) => Variant::VolatileTerm.into(),
+        (FaultKind::CutLog { .. } | FaultKind::ForgotLog { .. }, true) => Rule::EntriesOnDisk.into(),
+        (FaultKind::VotedTwice { .. } | FaultKind::SecondLeader { .. }, _) => Rule::OneVote.into(),
+        (FaultKind::LedWithoutMajority { .. }, _) => Variant::CountStaleVotes.into(),
+        (FaultKind::ObeyedOldLeader { .. }, _) => Rule::RefuseOldTerm.into(),
+        (FaultKind::VotedForOlderLog { .. } | FaultKind::CommittedOther { .. }, _) => Rule::CompareLogs.into(),
+        (FaultKind::TookWithoutMatch { .. }, _) => Rule::CheckPrev.into(),
+        (FaultKind::CutLog { .. } | FaultKind::ForgotLog { .. }, _) => Rule::CutAtConflict.into(),
+        (FaultKind::CommittedTooFar { .. }, _) => Variant::CommitToLogEnd.into(),
+        (FaultKind::CommittedOldTerm { .. }, _) => Rule::CountOwnTerm.into(),
+        (FaultKind::CommittedWithoutMajority { .. }, _) => Variant::MatchFromLogEnd.into(),
         _ => return None,
     })
 }
@@ -72,7 +72,7 @@ impl Proof {
         // two, so they would mislead if another is suspected.
         let has_other_cause =
             violation.suspect.is_some_and(|suspect| !matches!(suspect, Suspect::EarlierGrants | Suspect::Truncation));
-        let counterexample = changed_rule(finding.code, finding.after_restart).filter(|_| !has_other_cause);
+        let counterexample = changed_rule(violation.fault.wrong, finding.after_restart).filter(|_| !has_other_cause);
         let counterexample = counterexample
             .and_then(|change| Some((change, stored_counterexample(Family::Classic, change)?.run.to_link())));
         Self { lifelines, steps, table: Rc::new(table), is_before_violation, log_index, counterexample }
@@ -86,11 +86,21 @@ mod tests {
 
     #[test]
     fn every_counterexample_opens_at_a_violation_under_its_changed_rule() {
-        let manual = include_str!("../../../../../docs/reference/traces.md");
-        let rule_per_code =
-            manual.split('`').flat_map(|code| [false, true].map(|after_restart| changed_rule(code, after_restart)));
+        let faults = [
+            FaultKind::VotedTwice { term: 1, first: ReplicaId(0), second: ReplicaId(1) },
+            FaultKind::ObeyedOldLeader { old: 1, term: 2 },
+            FaultKind::CutLog { from: 2, to: 1 },
+            FaultKind::LedWithoutMajority { term: 1, have: 1, need: 2 },
+            FaultKind::CommittedOther { index: 1 },
+            FaultKind::TookWithoutMatch { index: 1 },
+            FaultKind::CommittedTooFar { index: 2, agrees: 1 },
+            FaultKind::CommittedOldTerm { index: 1 },
+            FaultKind::CommittedWithoutMajority { index: 1, have: 1, need: 2 },
+        ];
+        let rule_per_fault =
+            faults.into_iter().flat_map(|fault| [false, true].map(|after_restart| changed_rule(fault, after_restart)));
         let changes: std::collections::BTreeMap<_, _> =
-            rule_per_code.flatten().map(|change| (change.name(), change)).collect();
+            rule_per_fault.flatten().map(|change| (change.name(), change)).collect();
         assert_eq!(changes.len(), 12);
         for (name, change) in changes {
             let link = stored_counterexample(Family::Classic, change).expect(name).run.to_link();

@@ -105,11 +105,6 @@ pub trait Source {
         Vec::new()
     }
 
-    /// How many messages in flight the user's filter leaves out of the scene.
-    fn hidden_message_count(&self) -> usize {
-        0
-    }
-
     /// The arrangement of the panels on a screen of this size, in rem.
     fn arrangement(&self, screen_rem: (f64, f64)) -> Arrangement;
 

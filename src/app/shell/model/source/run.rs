@@ -193,13 +193,6 @@ impl Source for RunSource<'_> {
         delivered_messages.collect()
     }
 
-    fn hidden_message_count(&self) -> usize {
-        let flights = self.context.session.into_iter().flat_map(|session| session.sim().flights());
-        flights
-            .filter(|(_, flight)| self.context.view_state.hidden_traffic.has(flight.message.summary().traffic()))
-            .count()
-    }
-
     fn arrangement(&self, screen_rem: (f64, f64)) -> Arrangement {
         if self.context.is_for_reader() && self.context.compared_run.is_none() && !self.table_plan.has_entries {
             return Arrangement::Simple(None);

@@ -155,10 +155,6 @@ impl Source for StorySource<'_> {
         self.base.delivered_since(position)
     }
 
-    fn hidden_message_count(&self) -> usize {
-        self.base.hidden_message_count()
-    }
-
     fn arrangement(&self, screen_rem: (f64, f64)) -> Arrangement {
         self.base.arrangement(screen_rem)
     }

@@ -8,7 +8,8 @@ use crate::app::shell::model::message::PageMsg;
 use crate::app::stage::playback::model::player::PlaybackMsg;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::lesson_player::LessonMsg;
-use crate::lesson::story::{Status, leaders, receipts, values_in_log};
+use crate::explain::leaders;
+use crate::lesson::story::{Status, receipts, values_in_log};
 
 const FRAME_MS: f64 = 20.0;
 const NEXT: Effect = Effect::Lesson(LessonMsg::Next);

@@ -2,11 +2,10 @@
 //! something moves, [`Root::next_frame`] advances playback in each animation frame, and [`Root::animate`] moves the
 //! arrows and timers directly, without a render. The text and the panels are throttled during playback.
 
-use super::{PanelContent, Root};
+use super::Root;
 use crate::app::common::ui::bridge::Bridge;
 use crate::app::common::ui::browser;
 use crate::app::shell::model::message::PageMsg;
-use crate::app::shell::model::narrated::message_details;
 use crate::app::shell::model::slide::Slide;
 use crate::app::shell::ui::message::RootMsg;
 use crate::app::shell::ui::settings;
@@ -50,18 +49,14 @@ impl Root {
         if !self.panels.is_due(if is_waiting { PANEL_MS_PER_NODE * f64::from(node_count) } else { 0.0 }) {
             return false;
         }
-        let source = self.app.page().source();
-        let arrangement = source.arrangement(self.sizes.screen_rem());
-        let contents = source.panel_contents(&|pane| arrangement.shows(pane), self.sizes.widths());
-        let (mut narration, new_narration) =
-            (self.panels.content.narration.clone(), source.narration().unwrap_or_default());
-        if *narration != new_narration {
+        let mut content = self.app.page().panel_content(self.sizes.screen_rem(), self.sizes.widths());
+        if content.narration == self.panels.content.narration {
+            content.narration = self.panels.content.narration.clone();
+        } else {
             // The text has changed, so the pointer may no longer be over the same node names.
             self.pointed_nodes = ReplicaSet::default();
-            narration = Rc::new(new_narration);
         }
-        let timeline = source.timeline().unwrap_or_default();
-        self.panels.replace(PanelContent { narration, timeline, arrangement, contents });
+        self.panels.replace(content);
         self.is_cluster_only = false;
         true
     }
@@ -104,18 +99,15 @@ impl Root {
         let delivered_messages = if is_animated { source.delivered_since(self.refreshed_position) } else { Vec::new() };
         self.refreshed_position = self.app.page().session().map_or(0, |session| session.begun());
         let playhead_us = self.app.page().playhead_us().unwrap_or(0);
-        self.main_viewport.details = message_details(self.app.page(), self.pointed_message);
-        self.main_viewport.clients = source.clients().into();
-        self.main_viewport.client_count = source.client_count();
-        self.main_viewport.request_receipt = source.request_receipt();
-        self.compared_viewport.request_receipt = source.compared_receipt();
+        self.main_viewport.content = self.app.page().cluster_content(self.pointed_message);
+        self.compared_viewport.content.request_receipt = source.compared_receipt();
         self.main_viewport.lay_out(scene, playhead_us, &delivered_messages);
         let callout = self.app.page().callout.as_ref().zip(self.main_viewport.layout.as_ref());
         self.bubble = callout
             .and_then(|(callout, layout)| place_bubble(callout, scene, layout, &self.main_viewport.motion.arrows()));
         if let Some((compared_run, scene)) = self.app.page().compared_run.as_ref().zip(self.app.page().compared_scene())
         {
-            self.compared_viewport.details.is_playing = self.main_viewport.details.is_playing;
+            self.compared_viewport.content.details.is_playing = self.main_viewport.content.details.is_playing;
             self.compared_viewport.lay_out(scene, compared_run.session().playhead_us(), &[]);
         }
         let slide = if self.opening_panel.is_some() { None } else { Slide::of(self.app.page()) };

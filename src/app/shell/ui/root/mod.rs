@@ -22,8 +22,6 @@ use crate::app::common::ui::browser::{self, Browser};
 use crate::app::common::ui::intersections::Intersections;
 use crate::app::common::ui::retry::offer_retry;
 use crate::app::common::ui::sentence::SentenceMsg;
-use crate::app::panels::protocol_view::model::contents::Contents;
-use crate::app::panels::protocol_view::model::workspace::Arrangement;
 use crate::app::panels::share::ui::downloads;
 use crate::app::panels::why::model::WhyMsg;
 use crate::app::places::assignments::model::collect::CollectMsg;
@@ -33,6 +31,7 @@ use crate::app::places::lessons::ui::list;
 use crate::app::shell::model::app::address::HistoryWork;
 use crate::app::shell::model::app::{App, AppMsg, LessonDownload, LoadConditions, PracticePage};
 use crate::app::shell::model::message::PageMsg;
+use crate::app::shell::model::picture::PanelContent;
 use crate::app::shell::model::rehearsal::Rehearsal;
 use crate::app::stage::callout::view::placement::Bubble;
 use crate::app::stage::cluster::model::actions::Selected;
@@ -41,10 +40,8 @@ use crate::app::stage::playback::model::speed::word_count;
 use crate::app::stage::run::model::effect::{Effect, Redraw};
 use crate::app::stage::run::model::view_state::{Overlay, ViewMsg};
 use crate::app::stage::steps::view::list::ListedStep;
-use crate::app::stage::timeline::view::content::Timeline;
 use crate::lesson::Lesson;
 use crate::raft::ReplicaSet;
-use crate::report::narration::summary::Narration;
 use crate::sim::FlightName;
 use crate::text::Notice;
 use gloo_events::EventListener;
@@ -79,25 +76,6 @@ pub fn create_app(linked_lesson: Option<Lesson>) {
         prefers_reduced_motion: browser::matches_media("(prefers-reduced-motion: reduce)"),
     };
     STARTUP_APP.set(Some(App::new(history::current_entry(), conditions, linked_lesson, Box::new(Browser))));
-}
-
-/// What the regions around the cluster view show.
-struct PanelContent {
-    narration: Rc<Narration>,
-    timeline: Timeline,
-    arrangement: Arrangement,
-    contents: Contents,
-}
-
-impl Default for PanelContent {
-    fn default() -> Self {
-        Self {
-            narration: Rc::default(),
-            timeline: Timeline::default(),
-            arrangement: Arrangement::Simple(None),
-            contents: Contents::default(),
-        }
-    }
 }
 
 /// Where the focus goes after the next render.

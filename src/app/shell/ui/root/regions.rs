@@ -72,7 +72,8 @@ impl Root {
         let menu = source
             .menu()
             .map(|menu| Annotation { foreground: action_menu(&menu, layout, on_effect), ..Annotation::default() });
-        let clients_with_receipts = self.main_viewport.clients.iter().filter(|client| !client.receipts.is_empty());
+        let clients_with_receipts =
+            self.main_viewport.content.clients.iter().filter(|client| !client.receipts.is_empty());
         let client_descriptions = clients_with_receipts.map(|client| html! { <p>{ client.description() }</p> });
         let compared_table = table_width_rem.and_then(|width_rem| source.compared_table(width_rem));
         let [headline, compared_headline] = source.side_headlines().map(|texts| texts.map(Some)).unwrap_or_default();
@@ -90,11 +91,10 @@ impl Root {
                     motion={self.main_viewport.motion.clone()}
                     selected={self.app.page().protocol_view.selected()}
                     size={self.is_printing.then(|| (layout.area().width, layout.area().height))}
-                    filtered_count={source.hidden_message_count()}
                     pointed={self.pointed_nodes.union(self.app.page().toolbar.picked_nodes())}
                     annotation={menu.or(callout).unwrap_or_default()}
-                    clients={self.main_viewport.clients.clone()}
-                    request_receipt={self.main_viewport.request_receipt.clone()}
+                    clients={self.main_viewport.content.clients.clone()}
+                    request_receipt={self.main_viewport.content.request_receipt.clone()}
                     groups={source.bands()}
                     is_by_hand={source.controls().is_by_hand}
                     pointed_message={self.pointed_message}
@@ -103,7 +103,7 @@ impl Root {
                     disabled_nodes={run.unsuitable_nodes()}
                     on_press={self.callbacks.cluster_input.clone()}
                 />
-                if !self.main_viewport.clients.is_empty() {
+                if !self.main_viewport.content.clients.is_empty() {
                     <div class="spoken receipts" data-announce="true">{ for client_descriptions }</div>
                 }
                 { comparison::current_heading(run, headline) }

@@ -7,20 +7,22 @@ use super::speaker::{Reason, Speaker, Statement, joint_shortfall};
 use crate::decision::{Decision, Outcome};
 use crate::explain::entry_on;
 use crate::label;
-use crate::raft::checks::RuleName;
+use crate::raft::checks::{RuleName, ValueName};
 use crate::raft::{ReadWait, Replica, ReplicaId, ReplicaSet, Rule, Voters};
 use crate::sim::{ClientOperation, ClientState, Sim};
 
 /// The offset after the last entry that the leader has tried to commit.
 fn attempted_commit_end(Decision { outcome, checks, .. }: &Decision) -> Option<u64> {
     match outcome {
-        Outcome::Commit => {
-            checks.last(&[RuleName::Commit, RuleName::HighWatermark])?.number(&["commitIndex", "highWatermark"])
-        }
-        Outcome::RefuseCommit => {
-            checks.last(&[RuleName::MajorityMatch, RuleName::OwnEpoch])?.number(&["N", "majorityOffset"])
-        }
-        _ => checks.last(&[RuleName::MatchIndex, RuleName::FetchOffset])?.number(&["matchIndex", "fetchOffset"]),
+        Outcome::Commit => checks
+            .last(&[RuleName::Commit, RuleName::HighWatermark])?
+            .number(&[ValueName::CommitIndex, ValueName::HighWatermark]),
+        Outcome::RefuseCommit => checks
+            .last(&[RuleName::MajorityMatch, RuleName::OwnEpoch])?
+            .number(&[ValueName::N, ValueName::MajorityOffset]),
+        _ => checks
+            .last(&[RuleName::MatchIndex, RuleName::FetchOffset])?
+            .number(&[ValueName::MatchIndex, ValueName::FetchOffset]),
     }
 }
 
@@ -38,10 +40,12 @@ fn counted_replicas(speaker: Speaker<'_>, voters: Voters, offset: u64) -> Option
         // In KRaft, a node with another disk than the listed one is an observer.
         Some(peer) => peer.matched.filter(|_| peer.is_voter || !is_kraft || counts_non_voters),
         // The commit has removed this node from the configuration.
-        None => match checks.last(&[RuleName::MatchIndex]).filter(|check| check.node(&["follower"]) == Some(id)) {
-            Some(check) => check.number(&["matchIndex"]),
-            None => peers_before.iter().find(|peer| peer.id == id)?.matched,
-        },
+        None => {
+            match checks.last(&[RuleName::MatchIndex]).filter(|check| check.node(&[ValueName::Follower]) == Some(id)) {
+                Some(check) => check.number(&[ValueName::MatchIndex]),
+                None => peers_before.iter().find(|peer| peer.id == id)?.matched,
+            }
+        }
     };
     let is_unsynced = sim.first_unsynced(*node, sim.now_us()).is_some_and(|first_unsynced| first_unsynced <= offset);
     let may_count = |id| voters.contains(id) || counts_non_voters || id == *node && counts_removed_leader;
@@ -137,7 +141,7 @@ pub(super) fn leader_commit(speaker: Speaker<'_>) -> Option<Statement> {
 pub(super) fn follower_commit(speaker: Speaker<'_>) -> Option<Statement> {
     let Decision { node, check, .. } = speaker.decision;
     let offset = speaker.sim_after.status(*node)?.committed?.checked_sub(1)?;
-    let leader_commit_offset = check.number(&["leaderCommit", "highWatermark"])?.checked_sub(1)?;
+    let leader_commit_offset = check.number(&[ValueName::LeaderCommit, ValueName::HighWatermark])?.checked_sub(1)?;
     let reason_text = label!("callout-leader-commit", index = speaker.index_text(leader_commit_offset));
     Some((
         label!("callout-learn-commit", index = speaker.index_text(offset)),

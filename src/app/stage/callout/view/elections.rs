@@ -8,7 +8,7 @@ use crate::app::common::view::table_parts::VOTE_KEYS;
 use crate::app::stage::cluster::view::scene::node_label;
 use crate::decision::{Decision, Outcome};
 use crate::label;
-use crate::raft::checks::RuleName;
+use crate::raft::checks::{RuleName, ValueName};
 use crate::raft::{ReplicaId, RoleKind, Variant};
 use crate::report::wording;
 use crate::session::Session;
@@ -17,8 +17,8 @@ use crate::sim::{HandledInput, InputSource, notes_of};
 /// The comparison of the last entries (§5.4.1).
 fn log_comparison_reason(speaker: Speaker<'_>) -> Option<Reason> {
     let Decision { node, check, .. } = speaker.decision;
-    let last_terms = check.compared(&["lastLogTerm", "lastOffsetEpoch"])?;
-    let log_lengths = check.compared(&["lastLogIndex", "lastOffset"])?;
+    let last_terms = check.compared(&[ValueName::LastLogTerm, ValueName::LastOffsetEpoch])?;
+    let log_lengths = check.compared(&[ValueName::LastLogIndex, ValueName::LastOffset])?;
     let [their_term, own_term] = [last_terms.theirs, last_terms.own].map(|term| speaker.term_text(term));
     let verdict = if check.has_failed() { label!("callout-log-behind") } else { label!("callout-log-ahead") };
     let text = match (log_lengths.theirs, log_lengths.own) {
@@ -50,7 +50,7 @@ fn log_comparison_reason(speaker: Speaker<'_>) -> Option<Reason> {
 /// The reason that the node has already voted in this term.
 fn earlier_vote_reason(speaker: Speaker<'_>) -> Option<Reason> {
     let Decision { node, peer, check, .. } = speaker.decision;
-    let (voted_for, term) = (check.node(&["votedFor", "votedId"])?, speaker.current_term_text()?);
+    let (voted_for, term) = (check.node(&[ValueName::VotedFor, ValueName::VotedId])?, speaker.current_term_text()?);
     // KRaft can reject the very node that it voted for, if that node has returned with another disk.
     let text = if Some(voted_for) == *peer && check.has_failed() {
         label!("callout-voted-for-other-disk", term = term)
@@ -68,10 +68,10 @@ fn earlier_vote_reason(speaker: Speaker<'_>) -> Option<Reason> {
 fn active_leader_reason(speaker: Speaker<'_>) -> Option<String> {
     let Decision { node, check, .. } = speaker.decision;
     let (old_status, status) = (speaker.sim_before.status(*node)?, speaker.sim_after.status(*node)?);
-    if let Some(elapsed_ms) = check.number(&["sinceRestartMs"]) {
+    if let Some(elapsed_ms) = check.number(&[ValueName::SinceRestartMs]) {
         return Some(label!("callout-recent-restart", elapsed = elapsed_ms));
     }
-    Some(match check.number(&["sinceContactMs"]).zip(check.number(&["minTimeoutMs"])) {
+    Some(match check.number(&[ValueName::SinceContactMs]).zip(check.number(&[ValueName::MinTimeoutMs])) {
         _ if status.role == RoleKind::Leader => label!("callout-still-leader", term = speaker.current_term_text()?),
         _ if old_status.role == RoleKind::Leader => {
             label!("callout-was-leader", term = speaker.term_text(old_status.epoch.into()))
@@ -82,7 +82,7 @@ fn active_leader_reason(speaker: Speaker<'_>) -> Option<String> {
 }
 
 fn known_leader_reason(speaker: Speaker<'_>) -> Option<String> {
-    let leader = speaker.decision.check.node(&["leaderId"])?;
+    let leader = speaker.decision.check.node(&[ValueName::LeaderId])?;
     Some(label!("callout-known-leader", node = speaker.node_name(leader), term = speaker.current_term_text()?))
 }
 
@@ -118,9 +118,10 @@ pub(super) fn vote(speaker: Speaker<'_>) -> Option<Statement> {
 pub(super) fn tally(speaker: Speaker<'_>) -> Option<Statement> {
     let Decision { node, outcome, check, .. } = speaker.decision;
     let (granted_by, voters, is_pre_vote) =
-        (check.nodes(&["grantedBy"])?, speaker.voters()?, check.name != RuleName::MajorityVotes);
+        (check.nodes(&[ValueName::GrantedBy])?, speaker.voters()?, check.name != RuleName::MajorityVotes);
     let sim = speaker.sim_after;
-    let rejected_by = check.nodes(&["rejectedBy"]).unwrap_or(sim.votes(*node)?.refused).intersection(voters.all());
+    let rejected_by =
+        check.nodes(&[ValueName::RejectedBy]).unwrap_or(sim.votes(*node)?.refused).intersection(voters.all());
     let has_given_up = !matches!(sim.status(*node)?.role, RoleKind::Candidate | RoleKind::Prospective);
     let is_lost =
         *outcome == Outcome::AwaitVotes && (has_given_up || !voters.is_majority(voters.all().without(rejected_by)));
@@ -135,7 +136,7 @@ pub(super) fn tally(speaker: Speaker<'_>) -> Option<Statement> {
     let votes_text =
         |count: u64| label!(if is_pre_vote { "callout-pre-votes" } else { "callout-votes" }, count = count);
     let vote_count = u64::from(granted_by.len());
-    let text = match check.number(&["majority", "quorum"]) {
+    let text = match check.number(&[ValueName::Majority, ValueName::Quorum]) {
         Some(need) if is_lost && !rejected_by.is_empty() => {
             label!("callout-rejections", needed = votes_text(need), count = rejected_by.len(), all = voters.all().len())
         }
@@ -157,8 +158,8 @@ pub(super) fn tally(speaker: Speaker<'_>) -> Option<Statement> {
 /// The reason that a leader has not heard from a majority in time (CheckQuorum).
 fn lost_quorum_reason(speaker: Speaker<'_>) -> Option<Reason> {
     let check = &speaker.decision.check;
-    let Some(heard_from) = check.nodes(&["heardFrom"]) else {
-        return Some(label!("callout-no-fetches", timeout = check.number(&["timeoutMs"])?).into());
+    let Some(heard_from) = check.nodes(&[ValueName::HeardFrom]) else {
+        return Some(label!("callout-no-fetches", timeout = check.number(&[ValueName::TimeoutMs])?).into());
     };
     let voters = speaker.session.base().protocol.committers(speaker.voters()?);
     let heard_voters = heard_from.intersection(voters.all());

@@ -8,16 +8,16 @@ use crate::decision::{Compared, Decision};
 use crate::explain::entry_on;
 use crate::label;
 use crate::raft::Replica;
-use crate::raft::checks::RuleName;
+use crate::raft::checks::{RuleName, ValueName};
 
 /// Raft's consistency check, which the follower makes (§5.3).
 fn previous_entry_reason(speaker: Speaker<'_>) -> Option<Reason> {
     let check = &speaker.decision.check;
-    let Some(offset) = check.number(&["prevLogIndex"])?.checked_sub(1) else {
+    let Some(offset) = check.number(&[ValueName::PrevLogIndex])?.checked_sub(1) else {
         return Some(label!("callout-log-start").into());
     };
-    let (index_text, term) = (speaker.index_text(offset), check.number(&["prevLogTerm"])?);
-    let reason_text = match check.number(&["own"]) {
+    let (index_text, term) = (speaker.index_text(offset), check.number(&[ValueName::PrevLogTerm])?);
+    let reason_text = match check.number(&[ValueName::Own]) {
         None => label!("callout-previous-missing", index = index_text, theirs = speaker.term_text(term)),
         Some(own_term) if own_term == term => {
             label!("callout-previous-matches", index = index_text, term = speaker.term_text(term))
@@ -37,7 +37,8 @@ fn previous_entry_reason(speaker: Speaker<'_>) -> Option<Reason> {
 /// KRaft's consistency check, which the leader makes.
 fn diverging_epoch_reason(speaker: Speaker<'_>) -> Option<Reason> {
     let check = &speaker.decision.check;
-    let (epochs, end_offsets) = (check.compared(&["lastFetchedEpoch"])?, check.compared(&["fetchOffset"])?);
+    let (epochs, end_offsets) =
+        (check.compared(&[ValueName::LastFetchedEpoch])?, check.compared(&[ValueName::FetchOffset])?);
     let (last_offset, term) = (end_offsets.theirs.checked_sub(1)?, speaker.term_text(epochs.theirs));
     let reason_text = if epochs.theirs == epochs.own {
         label!(
@@ -57,8 +58,8 @@ fn diverging_epoch_reason(speaker: Speaker<'_>) -> Option<Reason> {
 /// A follower appends entries.
 pub(super) fn append(speaker: Speaker<'_>) -> Option<Statement> {
     let decision = speaker.decision;
-    let entry_count = decision.checks.last(&[RuleName::Append])?.number(&["entries", "records"])?;
-    let reason = match (decision.check.name, decision.check.number(&["logEndOffset"])) {
+    let entry_count = decision.checks.last(&[RuleName::Append])?.number(&[ValueName::Entries, ValueName::Records])?;
+    let reason = match (decision.check.name, decision.check.number(&[ValueName::LogEndOffset])) {
         (RuleName::Consistency, _) => previous_entry_reason(speaker)?,
         (RuleName::LeaderTerm, _) => speaker.term_mismatch()?,
         (_, Some(end_offset)) => {
@@ -89,7 +90,9 @@ fn late_response_reason(speaker: Speaker<'_>) -> Option<Reason> {
         Some(label!(message_id, theirs = speaker.term_text(term), own = speaker.current_term_text()?).into())
     };
     match check.name {
-        RuleName::CurrentElection => about_term("callout-old-election", check.number(&["term", "epoch"])?),
+        RuleName::CurrentElection => {
+            about_term("callout-old-election", check.number(&[ValueName::Term, ValueName::Epoch])?)
+        }
         RuleName::NoProgress => {
             let peers = speaker.sim_before.replica(*node)?.peers()?;
             let match_index = peers.iter().find(|view| Some(view.id) == *peer)?.matched?;
@@ -101,7 +104,7 @@ fn late_response_reason(speaker: Speaker<'_>) -> Option<Reason> {
             _ if check.name == RuleName::OnlyLeader => Some(label!("callout-no-longer-leader").into()),
             _ => Some(label!("callout-not-awaited").into()),
         },
-        _ => about_term("callout-old-response", check.number(&["term", "epoch"])?),
+        _ => about_term("callout-old-response", check.number(&[ValueName::Term, ValueName::Epoch])?),
     }
 }
 
@@ -116,9 +119,10 @@ pub(super) fn late_message(speaker: Speaker<'_>) -> Option<Statement> {
 /// A Raft leader lowers a follower's nextIndex, and retries or sends a snapshot.
 pub(super) fn backtrack(speaker: Speaker<'_>) -> Option<Statement> {
     // This check does not compare two nodes. It records the new nextIndex against the old one.
-    let Compared { theirs: new_next_index, own: old_next_index } = speaker.decision.check.compared(&["new"])?;
+    let Compared { theirs: new_next_index, own: old_next_index } =
+        speaker.decision.check.compared(&[ValueName::New])?;
     let snapshot_recipient =
-        speaker.decision.checks.last(&[RuleName::SendSnapshot]).and_then(|check| check.node(&["follower"]));
+        speaker.decision.checks.last(&[RuleName::SendSnapshot]).and_then(|check| check.node(&[ValueName::Follower]));
     if snapshot_recipient == Some(speaker.decision.peer?) {
         let reason_text =
             label!("callout-compacted", node = speaker.peer_name()?, index = speaker.index_text(new_next_index - 1));
@@ -134,11 +138,11 @@ pub(super) fn backtrack(speaker: Speaker<'_>) -> Option<Statement> {
 pub(super) fn truncation(speaker: Speaker<'_>) -> Option<Statement> {
     let Decision { node, check, .. } = speaker.decision;
     // Raft numbers its first entry 1, and KRaft 0. Offsets here always start at 0.
-    let offset = check.number(&["index", "offset"])? - speaker.terminology().first;
+    let offset = check.number(&[ValueName::Index, ValueName::Offset])? - speaker.terminology().first;
     let (index_text, own_term) =
         (speaker.index_text(offset), speaker.term_text(entry_on(speaker.sim_before, *node, offset)?.epoch.into()));
     // The check has a term if an entry of the leader conflicts with the follower's.
-    if let Some(leader_term) = check.number(&["term"]) {
+    if let Some(leader_term) = check.number(&[ValueName::Term]) {
         let reason_text = label!("callout-conflict", theirs = speaker.term_text(leader_term), own = own_term);
         return Some((
             label!("callout-replace", index = index_text),

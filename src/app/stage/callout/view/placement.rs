@@ -118,7 +118,7 @@ fn place(callout: &Callout, fit: Fit, scene: &Scene, layout: &SceneLayout, arrow
     let (rem, node_index) = (layout.area().rem, scene.nodes.iter().position(|node| node.id == callout.node)?);
     let node_layout = layout.nodes.get(node_index).filter(|_| layout.area().width >= PICTURE_WIDTH_MIN_PX)?;
     let (speaker, font_size) = (&layout.positions[node_index], FONT_REM * rem);
-    let mut space = Space::before_labels(scene, layout);
+    let mut space = Space::before_labels(scene, layout, arrows.unplaced_count);
     space.add_areas(arrows.label_areas());
     let has_clear_tail = |rect: Rect| {
         let speaker_disc = Disc { centre: speaker.centre, radius: speaker.measures.outer_radius };

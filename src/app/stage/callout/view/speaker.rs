@@ -6,6 +6,7 @@ use crate::app::stage::cluster::view::scene::node_label;
 use crate::decision::{Compared, Decision};
 use crate::explain::entry_on;
 use crate::label;
+use crate::raft::checks::ValueName;
 use crate::raft::{ReplicaId, ReplicaSet, RuleChange, Voters};
 use crate::report::wording;
 use crate::session::Session;
@@ -115,7 +116,7 @@ impl Speaker<'_> {
 
     /// The reason if the message's term differs from the node's.
     pub fn term_mismatch(self) -> Option<Reason> {
-        let Compared { theirs, own } = self.decision.check.compared(&["term", "epoch"])?;
+        let Compared { theirs, own } = self.decision.check.compared(&[ValueName::Term, ValueName::Epoch])?;
         let text = if self.decision.keeps_timer(self.sim_before, self.sim_after) {
             label!("callout-timer-kept", theirs = self.term_text(theirs), own = self.term_text(own))
         } else if theirs < own {

@@ -1,9 +1,9 @@
 //! Feedback for a [challenge](crate::lesson::challenge::Challenge) whose goal is to violate safety. It explains why a
 //! state that looks like a violation is not one, such as two leaders in different terms.
 
+use crate::explain::leaders;
 use crate::label;
 use crate::lesson::challenge::{Challenge, Check, Tool};
-use crate::lesson::story::leaders;
 use crate::raft::Payload;
 use crate::session::{Condition, Session};
 use crate::sim::{ClientOperation, Sim};

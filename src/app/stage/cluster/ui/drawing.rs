@@ -62,9 +62,6 @@ pub struct ClusterViewProps {
     /// Whether selecting an arrow delivers it. No partition can be drawn then.
     #[prop_or_default]
     pub is_by_hand: bool,
-    /// How many messages the user has filtered out of the scene.
-    #[prop_or_default]
-    pub filtered_count: usize,
     /// If there are any, they replace the scene's client.
     #[prop_or_default]
     pub clients: Rc<[NamedClient]>,
@@ -187,7 +184,7 @@ pub fn ClusterView(props: &ClusterViewProps) -> Html {
             <g aria-hidden="true">{ for selected_labelled.into_iter().map(draw_label) }</g>
             { motion.entry_animations() }
             { key_line(&key, layout, classes!(term_class(highest_term))) }
-            { notices(scene, layout, arrows.unplaced_count + props.filtered_count) }
+            { notices(scene, layout, arrows.unplaced_count) }
             { annotation.foreground.clone() }
             if is_interactive {
                 <MessageDrag
@@ -206,13 +203,8 @@ pub fn ClusterView(props: &ClusterViewProps) -> Html {
     }
 }
 
-/// Says which rules and options are changed, and how many messages are not drawn. In a crowded picture, that gives way to
-/// the text at a node.
-fn notices(scene: &Scene, layout: &SceneLayout, hidden_count: usize) -> Html {
-    let hidden_notice = if hidden_count > 0 { label!("arrow-hidden", count = hidden_count) } else { String::new() };
-    let lines = layout.notice_lines(format!("{}\n{hidden_notice}", scene.changed_rules_notice).trim());
-    let mut node_texts = layout.nodes.iter().flat_map(|node| node.text_areas());
-    let is_crowded_out = node_texts.any(|area| lines.iter().any(|(_, rect)| rect.overlaps(&area)));
+fn notices(scene: &Scene, layout: &SceneLayout, unplaced_count: usize) -> Html {
+    let lines = layout.notices(scene, unplaced_count);
     let drawn_lines = lines.iter().map(|(line, rect)| {
         html! {
             <g transform={translation((rect.centre.0 - rect.half_size.0, rect.centre.1))}>
@@ -221,7 +213,7 @@ fn notices(scene: &Scene, layout: &SceneLayout, hidden_count: usize) -> Html {
         }
     });
     html! {
-        if !lines.is_empty() && !is_crowded_out {
+        if !lines.is_empty() {
             <g class="altered">{ for drawn_lines }</g>
         }
     }

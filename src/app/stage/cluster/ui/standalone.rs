@@ -65,9 +65,9 @@ pub struct StandaloneCluster {
 
 impl StandaloneCluster {
     fn lay_out(&mut self, props: &StandaloneClusterProps) {
-        self.viewport.details.entries.clone_from(&props.entries_by_message);
-        self.viewport.details.is_playing = props.on_frame.is_some();
-        self.viewport.clients = props.clients.clone();
+        self.viewport.content.details.entries.clone_from(&props.entries_by_message);
+        self.viewport.content.details.is_playing = props.on_frame.is_some();
+        self.viewport.content.clients = props.clients.clone();
         self.viewport.lay_out(&props.scene, self.at_us, &[]);
     }
 

@@ -3,11 +3,9 @@
 
 use super::animation::Motion;
 use crate::app::common::ui::browser;
-use crate::app::stage::cluster::view::arrows::MessageDetails;
-use crate::app::stage::cluster::view::clients::NamedClient;
+use crate::app::stage::cluster::view::content::ClusterContent;
 use crate::app::stage::cluster::view::layout::SceneLayout;
 use crate::app::stage::cluster::view::placement::StageArea;
-use crate::app::stage::cluster::view::request_receipt::RequestReceipt;
 use crate::app::stage::cluster::view::scene::Scene;
 use crate::report::rpc::MessageId;
 use std::rc::Rc;
@@ -17,11 +15,7 @@ pub struct Viewport {
     pub motion: Motion,
     /// The layout, once the size of the cluster view is known.
     pub layout: Option<Rc<SceneLayout>>,
-    pub clients: Rc<[NamedClient]>,
-    /// How many unnamed clients are drawn inside the ring. The scene's client is drawn even if this is 0.
-    pub client_count: u8,
-    pub request_receipt: Option<RequestReceipt>,
-    pub details: MessageDetails,
+    pub content: ClusterContent,
     pub area: Option<StageArea>,
 }
 
@@ -30,19 +24,19 @@ impl Viewport {
     /// the arrival of `delivered_messages`.
     pub fn lay_out(&mut self, scene: &Scene, at_us: u64, delivered_messages: &[MessageId]) {
         // Named clients need a different arrangement. Two of them stand in the upper corners.
-        let old_layout = self.layout.as_ref().filter(|layout| layout.named_client_count == self.clients.len());
+        let old_layout = self.layout.as_ref().filter(|layout| layout.named_client_count == self.content.clients.len());
         if let Some(area) = &self.area
             && !old_layout.is_some_and(|layout| layout.is_valid_for(scene, area))
         {
-            self.layout = Some(Rc::new(SceneLayout::new(scene, area, &self.clients)));
+            self.layout = Some(Rc::new(SceneLayout::new(scene, area, &self.content.clients)));
         }
         let Some(layout) = &mut self.layout else { return };
-        let new_layout = layout.with_texts(scene, self.client_count, &self.clients, self.request_receipt.as_ref());
+        let new_layout = self.content.placed_in(layout, scene);
         // Components share the layout, and render again if it is replaced.
         if **layout != new_layout {
             *layout = Rc::new(new_layout);
         }
-        self.motion.prepare(scene, layout, &self.details, at_us, delivered_messages);
+        self.motion.prepare(scene, layout, &self.content.details, at_us, delivered_messages);
     }
 
     /// Measures the cluster view and the root font size. Returns true if either has changed.

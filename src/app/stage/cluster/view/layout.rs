@@ -13,6 +13,7 @@ use super::request_receipt::RequestReceipt;
 use super::ring::{SPARSE_NODES_MAX, arrange, has_short_notes};
 use super::scene::{Link, Scene};
 use super::walls::wall_fraction;
+use crate::label;
 use crate::raft::ReplicaId;
 use crate::sim::client_number;
 
@@ -210,15 +211,22 @@ impl SceneLayout {
         self.partition_lines.visible_parts(self.wall_width(), &text_areas)
     }
 
-    /// The lines of a notice in the upper left corner, which ends before the top node.
-    pub(crate) fn notice_lines(&self, text: &str) -> Vec<(String, Rect)> {
+    /// The lines in the upper left corner, which say which rules and options are changed, and how many messages are not
+    /// drawn. They end before the top node. In a crowded picture, they give way to the text at a node.
+    pub(crate) fn notices(&self, scene: &Scene, unplaced_count: usize) -> Vec<(String, Rect)> {
+        let hidden_count = scene.filtered_count + unplaced_count;
+        let hidden_notice = (hidden_count > 0).then(|| label!("arrow-hidden", count = hidden_count));
         let (StageArea { width, rem, .. }, font_size) = (*self.area(), TEXT_REM * self.area().rem);
         let line_width_max = (width / 2.0 - notes_distance(&node_measures(self.radius, rem))) / font_size - 1.0;
         let place_line = |(index, line): (usize, String)| {
             let half_size = (line_width(&line) * font_size / 2.0, 0.6 * font_size);
             (line, Rect { centre: (font_size, (0.3 + 1.2 * float(index)) * font_size), half_size }.moved_by(half_size))
         };
-        text.lines().flat_map(|line| wrap(line, line_width_max)).enumerate().map(place_line).collect()
+        let texts = scene.changed_rules_notice.lines().chain(hidden_notice.as_deref());
+        let lines: Vec<_> = texts.flat_map(|text| wrap(text, line_width_max)).enumerate().map(place_line).collect();
+        let mut node_texts = self.nodes.iter().flat_map(NodeLayout::text_areas);
+        let is_crowded_out = node_texts.any(|area| lines.iter().any(|(_, rect)| rect.overlaps(&area)));
+        if is_crowded_out { Vec::new() } else { lines }
     }
 
     /// Whether a rectangle is inside the picture, and outside every node and its timer.

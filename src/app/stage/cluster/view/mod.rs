@@ -9,6 +9,7 @@ pub mod carried_entries;
 mod client_layout;
 pub mod client_placement;
 pub mod clients;
+pub mod content;
 mod cuts;
 mod fact_texts;
 pub mod field_texts;

@@ -93,6 +93,7 @@ impl Scene {
             links: Vec::new(),
             client: None,
             changed_rules_notice: String::new(),
+            filtered_count: 0,
         }
     }
 
@@ -142,7 +143,7 @@ impl Scene {
     /// The scene without the messages of the hidden kinds.
     #[must_use]
     pub fn without(mut self, hidden_kinds: TrafficKinds) -> Self {
-        self.flights.retain(|flight| !hidden_kinds.has(flight.traffic));
+        self.filtered_count += self.flights.extract_if(.., |flight| hidden_kinds.has(flight.traffic)).count();
         self
     }
 
@@ -193,6 +194,8 @@ pub struct Scene {
     pub client: Option<Client>,
     /// The notice that a rule of the protocol is disabled; otherwise empty.
     pub changed_rules_notice: String,
+    /// How many messages the user has filtered out.
+    pub filtered_count: usize,
 }
 
 /// A node's log, which is read from its disk while it is down.

@@ -4,8 +4,9 @@
 //! 1. The nodes, with their ballots and other notes. They never move.
 //! 2. The walls of a partition and of blocked links.
 //! 3. The client, and then its receipt or its name.
-//! 4. The labels of messages.
-//! 5. The callout, with its tail.
+//! 4. The notices in the upper left corner.
+//! 5. The labels of messages.
+//! 6. The callout, with its tail.
 //!
 //! Arrows are never omitted, and texts avoid them. The label of a message that the user has selected, or that a lesson
 //! names, is drawn even if it has no free place.
@@ -48,11 +49,11 @@ impl Space {
         space
     }
 
-    /// What precedes the labels.
-    pub fn before_labels(scene: &Scene, layout: &SceneLayout) -> Self {
+    /// What precedes the labels. `unplaced_count` messages have found no lane.
+    pub fn before_labels(scene: &Scene, layout: &SceneLayout, unplaced_count: usize) -> Self {
         let mut space = Self::before_client(scene, layout);
         space.areas.extend(layout.client_areas(scene));
-        space.areas.extend(layout.notice_lines(&scene.changed_rules_notice).into_iter().map(|(_, rect)| rect));
+        space.areas.extend(layout.notices(scene, unplaced_count).into_iter().map(|(_, rect)| rect));
         space
     }
 

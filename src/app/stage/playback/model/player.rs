@@ -591,9 +591,9 @@ impl PlaybackState {
 
     /// Runs one frame of a skip. Returns a notice if the skip has failed.
     fn continue_skip(&mut self, skip: Skip, session: &mut Session) -> Option<Notice> {
-        // A failed skip returns to its start by undoing its own entry, `Edit::Other`. If the user has made another
+        // A failed skip returns to its start by undoing its own entry, `Edit::Bookmark`. If the user has made another
         // edit meanwhile, start again from here, so that this edit is not undone instead.
-        if !matches!(session.to_undo(), Some(Edit::Other)) {
+        if !matches!(session.to_undo(), Some(Edit::Bookmark)) {
             self.start_skip(Skip::new(skip.target, session), session);
             return None;
         }

@@ -5,15 +5,14 @@ use super::context::RunContext;
 use crate::label;
 use crate::raft::TimerKind;
 use crate::report::wording::language;
-use crate::session::Edit;
+use crate::session::{Edit, Undoing};
 use crate::sim::{Command, EventName};
 
 impl<'a> RunContext<'a> {
     /// The edit that *Undo* would take back. If the user has rewound the run, that is the last move before this moment.
     #[must_use]
     pub fn to_undo(self) -> Option<&'a Edit> {
-        let session = self.session?;
-        if session.is_last_edit_ahead() { session.last_past_act().map(|(edit, _)| edit) } else { session.to_undo() }
+        self.session?.next_undoing().map(Undoing::edit)
     }
 
     /// That edit, while nothing has happened since it. Only then does the narration offer *Undo*. An action during
@@ -34,7 +33,7 @@ impl<'a> RunContext<'a> {
         Some(match self.to_undo()? {
             // *Write* ends with the timer of a KRaft leader's batch.
             Edit::Act(Command::RunNow { event: EventName::Timer { timer, .. } }) if timer.kind == TimerKind::Linger => {
-                label!("page-undo")
+                label!("view-undo-the-write")
             }
             Edit::Act(command) | Edit::Plan(command) => language().undo_label(command).to_owned(),
             Edit::AddNode => label!("view-undo-adding-the-node"),
@@ -45,7 +44,7 @@ impl<'a> RunContext<'a> {
                     branch = if name.is_empty() { language().branch_name(*id) } else { name.clone() }
                 )
             }
-            Edit::Other => label!("page-undo"),
+            Edit::Bookmark | Edit::Graft => label!("page-undo"),
         })
     }
 }

@@ -3,7 +3,7 @@
 
 use super::writes::Rejection;
 use crate::app::stage::cluster::view::walls::Wall;
-use crate::lesson::story::leaders;
+use crate::explain::leaders;
 use crate::milestone::{LogEntry, is_retry};
 use crate::report::flights::{find_flight, message_of, triggering_event};
 use crate::report::rpc::{carried_entries, checked_offset};

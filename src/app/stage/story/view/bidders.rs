@@ -9,11 +9,10 @@ use super::names::{bidder_name, node_name, price};
 use crate::app::stage::cluster::view::clients::{NamedClient, RECEIPT_LINES_MAX, Receipt, ReceiptState};
 use crate::app::stage::cluster::view::messages::{Flight, MessageStyle};
 use crate::app::stage::cluster::view::scene::NO_TERM;
+use crate::explain::leaders;
 use crate::label;
 use crate::lesson::StoryPlace;
-use crate::lesson::story::{
-    self, BID_LATENCY_US, Bid, Bidder, Flaw, Status, Vocabulary, bids, is_saved, leaders, receipts,
-};
+use crate::lesson::story::{self, BID_LATENCY_US, Bid, Bidder, Flaw, Status, Vocabulary, bids, is_saved, receipts};
 use crate::raft::{ReplicaId, Traffic};
 use crate::session::Session;
 use crate::sim::{Sim, TraceEventKind, client_id};

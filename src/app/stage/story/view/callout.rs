@@ -11,7 +11,7 @@ use crate::app::stage::callout::view::speaker::Reason;
 use crate::decision::{Decision, Outcome};
 use crate::label;
 use crate::lesson::story::{Status, Vocabulary, is_saved, offset_of, receipts, values_in_log};
-use crate::raft::checks::RuleName;
+use crate::raft::checks::{RuleName, ValueName};
 use crate::raft::{ReplicaId, RoleKind, Rule, RuleChange, Variant};
 use crate::session::Session;
 use crate::sim::{Command, TraceEventKind};
@@ -112,10 +112,10 @@ impl Narrator<'_> {
             label!("story-says-deny", who = candidate_name.to_lowercase())
         };
         let voted_for_name = || {
-            let voted_for = check.node(&["votedFor"])?;
+            let voted_for = check.node(&[ValueName::VotedFor])?;
             Some(if voted_for == callout.node { label!("story-myself") } else { self.name(voted_for).to_lowercase() })
         };
-        let log_lengths = check.compared(&["lastLogIndex"]);
+        let log_lengths = check.compared(&[ValueName::LastLogIndex]);
         let reason_text = match check.name {
             RuleName::OneVote if is_granted => label!("story-says-second-vote", who = voted_for_name()?),
             RuleName::OneVote if self.vocabulary < Vocabulary::Terms => {
@@ -131,13 +131,13 @@ impl Narrator<'_> {
                 label!("story-says-only-lengths", theirs = log_lengths?.theirs, own = log_lengths?.own)
             }
             RuleName::UpToDate if self.has_rule_change(Variant::LastTermOnly) => {
-                let last_terms = check.compared(&["lastLogTerm"])?;
+                let last_terms = check.compared(&[ValueName::LastLogTerm])?;
                 label!("story-says-only-terms", theirs = last_terms.theirs, own = last_terms.own)
             }
             RuleName::UpToDate if self.session.base().protocol.has(Rule::CompareLogs) => {
                 label!("story-says-no-comparison")
             }
-            _ => match check.compared(&["term"]).filter(|terms| terms.theirs < terms.own) {
+            _ => match check.compared(&[ValueName::Term]).filter(|terms| terms.theirs < terms.own) {
                 Some(terms) => label!("story-says-stale-request", theirs = terms.theirs, own = terms.own),
                 None => callout.reason.text.clone(),
             },
@@ -151,7 +151,7 @@ impl Narrator<'_> {
         let tally_text = label!(
             if callout.outcome == Outcome::Win { "story-says-enough-votes" } else { "story-says-votes" },
             have = vote_count,
-            need = decision.check.number(&["majority", "quorum"])?
+            need = decision.check.number(&[ValueName::Majority, ValueName::Quorum])?
         );
         let tally = self.session.sim().votes(callout.node)?;
         let can_win = tally.voters.is_majority(tally.voters.all().without(tally.refused));

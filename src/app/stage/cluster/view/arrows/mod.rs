@@ -108,11 +108,12 @@ impl Arrows {
             })
             .collect();
         arrows.sort_by_key(Arrow::key);
-        let space = Space::before_labels(scene, layout);
+        let unplaced_count = message_count - arrows.len();
+        let space = Space::before_labels(scene, layout, unplaced_count);
         if scene.nodes.len() <= DETAILED_NODES_MAX {
             marks::add_marks(&mut arrows, &space, layout, &details.entries, at_us);
         }
         labels::add_labels(&mut arrows, scene, layout, space, &details.attention, at_us);
-        Self { unplaced_count: message_count - arrows.len(), arrows: arrows.into_iter().map(Rc::new).collect(), at_us }
+        Self { unplaced_count, arrows: arrows.into_iter().map(Rc::new).collect(), at_us }
     }
 }

@@ -6,7 +6,7 @@ use crate::app::common::model::environment::PageEnvironment;
 use crate::app::stage::playback::model::player::PlaybackMsg;
 use crate::app::stage::run::model::branch_message::BranchMsg;
 use crate::app::stage::run::model::comparison::ComparedRun;
-use crate::session::Session;
+use crate::session::{Session, Undoing};
 use crate::text::Notice;
 
 impl RunControl<'_> {
@@ -18,17 +18,18 @@ impl RunControl<'_> {
         let changes_moves = matches!(msg, BranchMsg::Undo | BranchMsg::Redo);
         let changes_history = changes_moves || matches!(msg, BranchMsg::Switch(_));
         match msg {
-            // The later moves are out of sight, so they stay, and the run only goes back to before the visible one.
-            BranchMsg::Undo if session.is_last_edit_ahead() => {
-                let Some((_, position)) = session.last_past_act() else { return self.say_nothing_to_undo(environment) };
-                session.undo_with(|session| session.seek(position));
-                self.stop_unless_endless();
-                return self.update_playback(PlaybackMsg::GoToStep(position), environment);
-            }
-            BranchMsg::Undo => match session.undo() {
-                Ok(true) => {}
-                Ok(false) => return self.say_nothing_to_undo(environment),
-                Err(error) => return *self.notice = Some(Notice::Cannot(error)),
+            BranchMsg::Undo => match session.next_undoing() {
+                None => return self.say_nothing_to_undo(environment),
+                Some(Undoing::Rewind { position, .. }) => {
+                    session.undo_with(|session| session.seek(position));
+                    self.stop_unless_endless();
+                    return self.update_playback(PlaybackMsg::GoToStep(position), environment);
+                }
+                Some(Undoing::Reverse(_)) => {
+                    if let Err(error) = session.undo() {
+                        return *self.notice = Some(Notice::Cannot(error));
+                    }
+                }
             },
             BranchMsg::Redo => match session.redo() {
                 Ok(true) => {}

@@ -6,7 +6,8 @@ use crate::app::common::model::environment::PageEnvironment;
 use crate::app::stage::cluster::model::actions::Selected;
 use crate::app::stage::playback::model::player::PlaybackMsg;
 use crate::app::stage::run::model::rhythm::Pacing;
-use crate::lesson::story::{Activity, BID_LATENCY_US, Bidder, arriving_bid, leaders, next_bid};
+use crate::explain::leaders;
+use crate::lesson::story::{Activity, BID_LATENCY_US, Bidder, arriving_bid, next_bid};
 use crate::raft::ReplicaId;
 use crate::sim::Command;
 

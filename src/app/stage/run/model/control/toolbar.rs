@@ -9,22 +9,16 @@ use crate::app::stage::run::model::addition;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::offer::Offer;
 use crate::app::stage::run::model::toolbar::{NodeTool, ToolbarMsg};
+use crate::explain::{leader_on_side_of, leaders};
 use crate::label;
 use crate::lesson::challenge::Tool;
-use crate::lesson::story::leaders;
 use crate::outcome::contest::{tie_commands, two_candidates};
 use crate::raft::{ReplicaId, ReplicaSet};
 use crate::report::flights::message_of;
 use crate::report::wording;
 use crate::session::{ActError, Session};
-use crate::sim::{Command, Sim};
+use crate::sim::Command;
 use crate::text::Notice;
-
-/// The node itself if it is a leader, or else the latest leader on its side of the partition.
-fn leader_for(sim: &Sim, node: ReplicaId) -> Option<ReplicaId> {
-    let same_side_leaders = leaders(sim).filter(|&(id, _)| !sim.groups().are_apart(id, node));
-    same_side_leaders.max_by_key(|&(id, term)| (id == node, term)).map(|(id, _)| id)
-}
 
 impl RunControl<'_> {
     pub(crate) fn update_toolbar(&mut self, msg: ToolbarMsg, environment: &mut dyn PageEnvironment) {
@@ -84,7 +78,7 @@ impl RunControl<'_> {
                 return self.start_contested_election(tie_commands(session), "toolbar-no-tie", environment);
             }
             (ToolbarMsg::SplitVote, _) => return self.time_out_all(environment),
-            (ToolbarMsg::Pick(node), Some(NodeTool::Write)) => match leader_for(sim, node) {
+            (ToolbarMsg::Pick(node), Some(NodeTool::Write)) => match leader_on_side_of(sim, node) {
                 Some(leader) => ClusterAction::WriteHere(leader),
                 None => return self.refuse(label!("toolbar-no-leader", node = wording::node(session, node))),
             },

@@ -17,8 +17,8 @@ const scalar = (value) => (typeof value === "bigint" ? `${value}n` : value);
 
 /** The fields that hold sentences; see "Stable keys and values" in docs/reference/api.md. */
 const PROSE = new Set([
-  "act", "advice", "cause_text", "evidence_text", "handler", "message", "notes", "notice", "reference", "rule", "text", "why",
-  "without",
+  "act", "advice", "cause_text", "evidence_text", "handler", "message", "notes", "notice", "reference", "rule",
+  "standing_text", "text", "why", "without",
 ]);
 
 /** Whether an object is a message, a client request or a log entry, whose `text` is stable. */

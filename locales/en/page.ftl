@@ -41,7 +41,9 @@ view-altered-rules = This run deviates from { $protocol }. Disabled rules: { $ru
 view-scheduled = { $time }: { $command }
 view-original = Original
 view-branch = Branch { $number }
-view-branch-origin = Branched from “{ $parent }” at { $time }. { $command } The branch has { $count } { $count ->
+branch-origin = Branched from “{ $parent }” after event { $event } ({ $time }).
+branch-origin-with-move = Branched from “{ $parent }” after event { $event } ({ $time }), with “{ $name }”.
+branch-length = { $origin } The branch has { $count } { $count ->
         [one] event
        *[other] events
     }.
@@ -89,8 +91,14 @@ search-progress = No match yet after { $runs } runs and { $events } events ({ $r
 search-shrunk = The run has { $actions } { $actions ->
         [one] action
        *[other] actions
-    } and { $events } events.
+    } and { $events } { $events ->
+        [one] event
+       *[other] events
+    }.
 search-shrinking = Shrinking the run: { $actions } { $actions ->
         [one] action
        *[other] actions
-    } and { $events } events remain.
+    } and { $events } { $events ->
+        [one] event
+       *[other] events
+    } remain.

@@ -671,6 +671,7 @@ repeat-elected-instead = { $node } is elected instead of { $other }
 repeat-elected-by-timer = { $node } is elected only after its own timer has expired
 repeat-not-elected = { $node } has not won its election yet
 repeat-keeps-leading = { $node } remains the leader, and { $other } is not elected
+repeat-needs-no-election = { $node } remains the leader without another election
 repeat-steps-down = { $node } steps down, and has no successor yet
 repeat-does-not-step-down = { $node } does not step down
 repeat-the-read = the read
@@ -709,6 +710,7 @@ cell-safe = holds so far
 cell-by-timer = { $node }, by its timer
 cell-forced = { $node }, forced
 cell-by-transfer = { $node }, by transfer
+cell-kept = none; { $node } stays
 cell-vacated = not yet; { $node } stepped down
 cell-committed = { $count ->
         [one] committed

@@ -35,7 +35,9 @@ view-altered-rules = 本次模拟与标准 { $protocol } 不同。禁用的规�
 view-scheduled = { $time }：{ $command }
 view-original = 原始分支
 view-branch = 分支 { $number }
-view-branch-origin = 在 { $time } 从“{ $parent }”分出。{ $command }此分支有 { $count } 个事件。
+branch-origin = 在第 { $event } 个事件之后（{ $time }）从“{ $parent }”分出。
+branch-origin-with-move = 在第 { $event } 个事件之后（{ $time }）因“{ $name }”从“{ $parent }”分出。
+branch-length = { $origin }此分支有 { $count } 个事件。
 
 client-idle = 客户端
 client-last-read = 客户端，上一个请求是读取

@@ -637,6 +637,7 @@ repeat-elected-instead = 当选的是{ $node } 而不是{ $other }
 repeat-elected-by-timer = { $node } 要等自己的计时器到期才当选
 repeat-not-elected = { $node } 还没有赢得选举
 repeat-keeps-leading = { $node } 仍是领导者，{ $other } 没有当选
+repeat-needs-no-election = { $node } 无需再次选举，仍是领导者
 repeat-steps-down = { $node } 退位，而且还没有继任者
 repeat-does-not-step-down = { $node } 没有退位
 repeat-the-read = 读取
@@ -671,6 +672,7 @@ cell-safe = 至今成立
 cell-by-timer = { $node }，计时器到期
 cell-forced = { $node }，强制超时
 cell-by-transfer = { $node }，领导权转移
+cell-kept = 无；{ $node } 留任
 cell-vacated = 还没有；{ $node } 已退位
 cell-committed = { $count ->
         [1] 已提交

@@ -15,11 +15,17 @@ const CORRECTIONS: [(&str, &str); 2] = [
     ("1.AAEBAQAAAwEBCAgAtbl2AYHvyroD8N0C9Q", "1.AAEDAQAAAwEBCAgAtbl2AYHvyroDmwZuUw"),
 ];
 
+/// Such a scenario also gets the no-op on demand. The changelog gives this step to keep its run.
+const UPGRADE_STEP: (&str, &str) = (r#"\"classic\":{}"#, r#"\"classic\":{\"rules\":{\"no_op_on_demand\":false}}"#);
+
 fn recordings() -> Vec<Value> {
     let files = fs::read_dir("../tests/golden").unwrap().map(Result::unwrap);
     let files = files.filter(|file| file.file_name().to_string_lossy().starts_with("cli-"));
     let text: String = files.map(|file| fs::read_to_string(file.path()).unwrap()).collect();
-    let text = CORRECTIONS.iter().fold(text, |text, (recorded, corrected)| text.replace(recorded, corrected));
+    let text = CORRECTIONS
+        .iter()
+        .chain([&UPGRADE_STEP])
+        .fold(text, |text, (recorded, corrected)| text.replace(recorded, corrected));
     // Most lines are the same in several releases.
     text.lines().collect::<BTreeSet<_>>().into_iter().map(|line| serde_json::from_str(line).unwrap()).collect()
 }

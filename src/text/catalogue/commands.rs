@@ -203,10 +203,4 @@ impl Phrases {
         let failure = error.map(|error| tr!(for self, "notice-action-failed", reason = self.command_error(error)));
         self.join([action].into_iter().chain(failure))
     }
-
-    /// Describes where a branch of `event_count` events diverged from its parent.
-    pub fn branch_origin(self, parent: &str, at_us: u64, action: Sentence, event_count: u64) -> Sentence {
-        let time = self.time(at_us);
-        tr!(for self, "view-branch-origin", parent = parent, time = time, command = action, count = event_count)
-    }
 }

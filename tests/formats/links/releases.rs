@@ -22,6 +22,10 @@ fn file(recorded: &Value) -> Run {
     if recorded["name"] == "classic-unspecified-disabled-rule" {
         file["behaviour"] = 1.into();
     }
+    // So does this one, and it now gets the no-op on demand.
+    if recorded["name"] == "classic-unspecified" {
+        file["protocol"]["classic"]["rules"]["no_op_on_demand"] = false.into();
+    }
     Run::from_json(&file.to_string()).unwrap_or_else(|error| panic!("{}: {error}", recorded["name"]))
 }
 

@@ -12,6 +12,7 @@ use super::endings::Endings;
 use super::factor::{Factor, FactorKind};
 use super::interruptions::InterruptionSearch;
 use super::replay::Replay;
+use crate::milestone::Milestone;
 use crate::requests::Obstacle;
 use crate::session::Session;
 
@@ -225,7 +226,8 @@ impl Investigation {
         self
     }
 
-    /// The run without some of the chain's causes. It leaves the original run at [`Blame::branch_step`].
+    /// The run without some of the chain's causes. It leaves the original run at [`Blame::branch_step`], and stands at
+    /// the result that was asked about, if that has come.
     #[must_use]
     pub fn replay_without(&self, causes: &[Factor]) -> Option<Session> {
         let episode = &self.search.as_ref()?.episode;
@@ -234,6 +236,18 @@ impl Investigation {
         replay.advance(episode, &mut { REPLAYED_EVENTS_MAX })?;
         // The replay kept no traces of its steps, but the page needs them for display.
         replay.session.look_back();
+        let Blame { effect, branch_step, .. } = *self.chain.blame.as_ref()?;
+        let is_answer = |milestone: &Milestone| match (effect, milestone) {
+            (Effect::Loss { entry } | Effect::Wait { entry }, Milestone::Committed { entries, .. }) => {
+                entries.iter().any(|committed| committed.entry.payload == entry.payload)
+            }
+            (Effect::NoTakeover { node }, &Milestone::Won { node: winner, .. }) => winner == node,
+            _ => false,
+        };
+        let milestones = replay.session.milestones(branch_step + 1..=replay.session.position());
+        if let Some(answer) = milestones.iter().find(|reached| is_answer(&reached.milestone)) {
+            replay.session.seek(answer.position);
+        }
         Some(replay.session)
     }
 }

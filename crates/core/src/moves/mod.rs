@@ -12,7 +12,8 @@
 //! | `turns`, `rerun` | Repeat what the user meant, under other rules |
 //! | `correspondence` | Says which node of such a rerun stands for which node of the original |
 //! | `deviation` | Says which moves the rerun has made differently, and where the runs have parted |
-//! | `results`, `peculiarity` | Set the results of two runs side by side, and find what only one has recorded |
+//! | `elections` | Pairs the elections of two runs by the move that has led to them |
+//! | `row`, `results`, `peculiarity` | Set the results of two runs side by side, and find what only one has recorded |
 //! | `difference` | Chooses what explains those results |
 //!
 //! Different presses can leave the same commands. Delivering every message singly, in the order in which they are due,
@@ -22,6 +23,7 @@ mod correspondence;
 mod derive;
 mod deviation;
 mod difference;
+mod elections;
 mod pause;
 mod peculiarity;
 mod perform;
@@ -29,18 +31,20 @@ mod repeat;
 mod rerun;
 mod results;
 pub mod round;
+mod row;
 mod series;
 pub mod side_effects;
 mod turns;
 
 pub use derive::{Move, MoveKind, moves_between, recorded_wave_length};
 pub use deviation::{Deviation, DeviationKind, Failure, Parting, is_refusal_for_leader};
-pub use difference::{Difference, failed_request};
+pub use difference::{Difference, Emphasis};
 pub use peculiarity::Peculiarity;
 pub use perform::Hindrance;
 pub use repeat::{FailedMove, Repetition};
 pub use rerun::Rerun;
-pub use results::{Cell, Row, Subject, Trigger, compare};
+pub use results::compare;
+pub use row::{Cell, Row, Subject, Trigger};
 pub use series::{
     Series, SeriesKind, is_forced_timeout, series_at, series_of, simultaneous_timeouts, starts_something,
 };

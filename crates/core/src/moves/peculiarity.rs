@@ -1,7 +1,7 @@
 //! A *peculiarity* is something that only one of two runs has recorded, and that may explain why their
 //! [results](super::compare) differ.
 
-use super::results::last_step_down;
+use super::elections::last_step_down;
 use super::series::is_forced_timeout;
 use crate::milestone::{DefeatCause, Milestone, StepDownReason};
 use crate::raft::{ReplicaId, RoleKind};

@@ -1,141 +1,21 @@
 //! Lists what a run has achieved so far, so that two runs can be compared: its leaders, what has become of the user's
-//! requests, and its first violation. Each run's results come from that run alone. They leave out terms, indexes and
-//! times, which differ between any two sets of rules.
+//! requests, and its first violation. The results leave out terms, indexes and times,
+//! which differ between any two sets of rules.
 
 use super::deviation::Renumbering;
-use super::series::is_forced_timeout;
-use super::turns::{is_win, win_after, written_by};
+use super::elections::{Divide, PairedElection, paired_elections};
+use super::row::{Cell, Row, Subject};
+use super::turns::written_by;
 use crate::explain::{is_leader, stored_log};
 use crate::milestone::{Milestone, doomed_writes};
-use crate::raft::{ClientResponse, MemberChange, Payload, ReplicaId, ReplicaSet, RoleKind, StateMachineRequest};
+use crate::raft::{ClientResponse, MemberChange, Payload, ReplicaSet, StateMachineRequest};
 use crate::requests::{Request, open_requests};
 use crate::session::Session;
-use crate::sim::{Command, Mark, MarkKind, Placed, Property};
+use crate::sim::{Command, Mark, MarkKind, Placed};
 use std::collections::BTreeMap;
-
-/// What a row of a comparison is about.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Subject {
-    /// The winner of an election that follows this many earlier wins.
-    Leader(usize),
-    Write {
-        key: u16,
-        value: u64,
-    },
-    /// The user's read that follows this many earlier ones.
-    Read(usize),
-    Membership {
-        change: MemberChange,
-        nodes: ReplicaSet,
-    },
-    Violation,
-}
-
-/// What has started a winner's campaign.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Trigger {
-    Timer,
-    Forced,
-    Transfer,
-}
-
-/// What has become of a [`Subject`] in one run.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Cell {
-    NotYet,
-    /// The run has no such request.
-    NotMade,
-    /// The cluster no longer remembers what has become of the request.
-    Forgotten,
-    Waiting,
-    Won {
-        node: ReplicaId,
-        trigger: Trigger,
-    },
-    /// This leader has stepped down, and has no successor yet.
-    Vacated(ReplicaId),
-    Committed {
-        count: usize,
-    },
-    /// A log still has the write, but it can no longer commit.
-    Doomed,
-    Lost,
-    Refused,
-    Answered {
-        key: u16,
-        value: Option<u64>,
-    },
-    Violated(Property),
-}
-
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Row {
-    pub subject: Subject,
-    pub cells: [Cell; 2],
-    /// False if a result is unknown, or has come about after the runs parted.
-    pub is_comparable: bool,
-}
-
-impl Row {
-    pub fn differs(&self) -> bool {
-        self.is_comparable && self.cells[0] != self.cells[1]
-    }
-
-    /// Whether both runs have elected a leader in the same way, although perhaps not the same node.
-    pub fn has_same_kind_of_win(&self) -> bool {
-        matches!(self.cells, [Cell::Won { trigger, .. }, Cell::Won { trigger: other, .. }] if trigger == other)
-    }
-}
 
 /// A result, with the position at which its subject came up.
 type Dated = (u64, Subject, Cell);
-
-/// `earlier_marks` are those before the win.
-fn trigger(session: &Session, win: Mark, earlier_marks: &[Mark]) -> Trigger {
-    let mut roles = earlier_marks.iter().rev().filter(|mark| mark.replica == win.replica).filter_map(|mark| {
-        let MarkKind::Became { role, .. } = mark.kind else { return None };
-        Some((role, mark.step))
-    });
-    let candidacy_step = roles.next().map_or(win.step, |(_, step)| step);
-    let pre_vote_step = roles.next().filter(|&(role, _)| role == RoleKind::Prospective).map(|(_, step)| step);
-    let commands = session.past_commands();
-    let earlier_commands = &commands[..commands.partition_point(|placed| placed.step < win.step)];
-    let start_step = pre_vote_step.unwrap_or(candidacy_step);
-    let mut campaign_commands = earlier_commands.iter().rev().take_while(|placed| placed.step + 1 >= start_step);
-    if campaign_commands.any(|placed| is_forced_timeout(placed.command) && placed.command.place() == win.replica) {
-        return Trigger::Forced;
-    }
-    let transfer = earlier_commands.iter().rfind(|placed| matches!(placed.command, Command::Transfer { .. }));
-    if transfer.is_some_and(|&transfer| win_after(session, transfer) == Some(win)) {
-        Trigger::Transfer
-    } else {
-        Trigger::Timer
-    }
-}
-
-/// The mark with which the last leader has stepped down while it was running, unless another has won since.
-pub(super) fn last_step_down(session: &Session) -> Option<Mark> {
-    let marks = session.past_marks();
-    let win_index = marks.iter().rposition(is_win)?;
-    let is_end = |mark: &&Mark| {
-        mark.replica == marks[win_index].replica && matches!(mark.kind, MarkKind::Became { .. } | MarkKind::Stopped)
-    };
-    marks[win_index + 1..].iter().find(is_end).filter(|end| end.kind != MarkKind::Stopped).copied()
-}
-
-fn leaders(session: &Session) -> Vec<Dated> {
-    let marks = session.past_marks();
-    let wins = marks.iter().enumerate().filter(|(_, mark)| is_win(mark));
-    let won = |(number, (index, &win)): (usize, (usize, &Mark))| {
-        let cell = Cell::Won { node: win.replica, trigger: trigger(session, win, &marks[..index]) };
-        (win.step, Subject::Leader(number), cell)
-    };
-    let mut results: Vec<Dated> = wins.enumerate().map(won).collect();
-    if let Some(end) = last_step_down(session) {
-        results.push((end.step, Subject::Leader(results.len()), Cell::Vacated(end.replica)));
-    }
-    results
-}
 
 /// The end of the committed log when a command was made.
 fn committed_end_before(session: &Session, placed: Placed) -> u64 {
@@ -283,10 +163,13 @@ fn membership_changes(session: &Session, renumberings: &[Renumbering]) -> Vec<Da
     results
 }
 
-/// The results of a run up to its present, in the order in which their subjects came up.
-fn results(session: &Session, renumberings: &[Renumbering]) -> Vec<Dated> {
-    let mut results =
-        [leaders(session), writes(session), reads(session), membership_changes(session, renumberings)].concat();
+/// The results of the run on one side up to its present, in the order in which their subjects came up.
+fn results(session: &Session, side: usize, elections: &[PairedElection], renumberings: &[Renumbering]) -> Vec<Dated> {
+    let dated = |(number, election): (usize, &PairedElection)| {
+        Some((election.positions[side]?, Subject::Leader(number), election.cells[side]))
+    };
+    let leaders = elections.iter().enumerate().filter_map(dated).collect();
+    let mut results = [leaders, writes(session), reads(session), membership_changes(session, renumberings)].concat();
     let violation = session.sim().violations().first();
     results.extend(violation.map(|violation| (violation.step, Subject::Violation, Cell::Violated(violation.property))));
     results.sort_by_key(|&(position, ..)| position);
@@ -302,14 +185,16 @@ pub(super) fn request_subject(session: &Session, placed: Placed) -> Option<Subje
     }
 }
 
-/// The results of two runs side by side.
+/// The results of two runs side by side. Their moves do not correspond, so their elections are paired in order.
 pub fn compare(runs: [&Session; 2]) -> Vec<Row> {
-    compare_renumbered(runs, &[])
+    compare_rerun(runs, &[], &[])
 }
 
-/// The same, if some moves of the second run have named other nodes.
-pub(super) fn compare_renumbered([first, second]: [&Session; 2], renumberings: &[Renumbering]) -> Vec<Row> {
-    let (first_results, second_results) = (results(first, &[]), results(second, renumberings));
+/// The same for a run and its rerun, some of whose moves may have named other nodes.
+pub(super) fn compare_rerun(runs: [&Session; 2], divides: &[Divide], renumberings: &[Renumbering]) -> Vec<Row> {
+    let elections = paired_elections(runs, divides);
+    let (first_results, second_results) =
+        (results(runs[0], 0, &elections, &[]), results(runs[1], 1, &elections, renumberings));
     let mut rows: Vec<(Subject, [Option<Cell>; 2])> =
         first_results.into_iter().map(|(_, subject, cell)| (subject, [Some(cell), None])).collect();
     // What only the second run has follows the row that precedes it there.
@@ -318,16 +203,23 @@ pub(super) fn compare_renumbered([first, second]: [&Session; 2], renumberings: &
         let mut indexes = (next_index..rows.len()).chain(0..next_index);
         let index =
             indexes.find(|&index| matches!(rows[index], (listed, _) if listed == subject)).unwrap_or_else(|| {
-                rows.insert(next_index, (subject, [None; 2]));
-                next_index
+                let is_earlier_election = |&(listed, _): &(Subject, _)| {
+                    matches!((listed, subject), (Subject::Leader(earlier), Subject::Leader(number)) if earlier < number)
+                };
+                let index = rows.iter().rposition(is_earlier_election).map_or(0, |index| index + 1).max(next_index);
+                rows.insert(index, (subject, [None; 2]));
+                index
             });
         let (_, [_, second_cell]) = &mut rows[index];
         *second_cell = Some(cell);
         next_index = next_index.max(index + 1);
     }
     let complete = |(subject, cells): (Subject, [Option<Cell>; 2])| {
-        let is_request = !matches!(subject, Subject::Leader(_) | Subject::Violation);
-        let cells = cells.map(|cell| cell.unwrap_or(if is_request { Cell::NotMade } else { Cell::NotYet }));
+        let cells = match subject {
+            Subject::Leader(number) => elections[number].cells,
+            Subject::Violation => cells.map(|cell| cell.unwrap_or(Cell::NotYet)),
+            _ => cells.map(|cell| cell.unwrap_or(Cell::NotMade)),
+        };
         Row { subject, cells, is_comparable: !cells.contains(&Cell::Forgotten) }
     };
     rows.into_iter().map(complete).collect()

@@ -37,7 +37,11 @@ impl Run {
             read_json(root_path, &upgraded_text)
         })?;
         let run = run_from_wire(scenario)?;
-        Ok(if omits_behaviour(text) { run.with_unspecified_behaviour() } else { run })
+        Ok(match omits_behaviour(text) {
+            false => run,
+            true if run.is_recorded() || sets_no_op_on_demand(text) => run.with_unspecified_behaviour(),
+            true => run.with_unspecified_behaviour().with_no_op_on_demand(),
+        })
     }
 
     /// The scenario file.
@@ -57,6 +61,11 @@ fn omits_behaviour(text: &str) -> bool {
         behaviour: Option<u16>,
     }
     matches!(serde_json::from_str(text), Ok(Header { behaviour: None }))
+}
+
+fn sets_no_op_on_demand(text: &str) -> bool {
+    let scenario: serde_json::Value = serde_json::from_str(text).unwrap_or_default();
+    scenario.pointer("/protocol/classic/rules/no_op_on_demand").is_some()
 }
 
 /// Deserialises JSON text. Errors that belong to no field have the path `root_path`.

@@ -155,15 +155,18 @@ impl Run {
     /// rules](Self::with_current_rules) and the no-op on demand.
     #[must_use]
     pub fn into_new_run(self) -> Self {
-        let mut run = self.with_current_rules();
-        if let ProtocolSettings::Classic(settings) = &mut run.protocol {
+        self.with_current_rules().with_no_op_on_demand()
+    }
+
+    pub(super) const fn with_no_op_on_demand(mut self) -> Self {
+        if let ProtocolSettings::Classic(settings) = &mut self.protocol {
             settings.rules.no_op_on_demand = true;
         }
-        run
+        self
     }
 
     /// Whether the run has any commands, progress or digest that a replay has to reproduce.
-    fn is_recorded(&self) -> bool {
+    pub(super) fn is_recorded(&self) -> bool {
         !self.commands.is_empty() || self.digest.is_some() || (self.position, self.tasks) != (0, 0)
     }
 

@@ -500,13 +500,14 @@ impl Session {
         true
     }
 
-    fn copy_last_trace(&mut self) {
-        self.history.now().last_step().clone_into(&mut self.last_trace);
+    /// Takes the trace of the last step from the retained ones. A cluster that was copied, as for *Undo*, lacks it.
+    fn recall_last_trace(&mut self) {
+        self.recent_traces.get(self.position()).unwrap_or_default().clone_into(&mut self.last_trace);
     }
 
     /// Retains the trace of the last step for display.
     fn retain_last_trace(&mut self) {
-        self.copy_last_trace();
+        self.history.now().last_step().clone_into(&mut self.last_trace);
         collect_lost(&mut self.lost_flights, &self.last_trace);
         self.recent_traces.put(self.begun(), self.history.now().last_step());
     }
@@ -548,7 +549,7 @@ impl Session {
         for (_, trace) in nearby_traces {
             collect_lost(&mut self.lost_flights, trace);
         }
-        self.copy_last_trace();
+        self.recall_last_trace();
         self.lost_flights.retain(|flight| flight.at_us > now_us);
     }
 
@@ -580,7 +581,7 @@ impl Session {
         if is_open {
             self.retain_last_trace();
         } else {
-            self.copy_last_trace();
+            self.recall_last_trace();
         }
         self.lost_flights.retain(|flight| flight.at_us > now_us);
     }

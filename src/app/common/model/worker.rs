@@ -8,6 +8,7 @@ use crate::outcome::Shares;
 use crate::report::search_target::SearchTarget;
 use crate::report::wording::language;
 use crate::scenario::Run;
+use crate::session::Session;
 use crate::setup::Table;
 use serde::{Deserialize, Serialize};
 
@@ -106,4 +107,24 @@ pub struct Counterexample {
     /// The number of actions in the run.
     pub action_count: usize,
     pub event_count: u64,
+}
+
+impl Counterexample {
+    pub fn new(run: &Run, target: SearchTarget) -> Self {
+        let heading = Session::from_run(run.clone()).ok().and_then(|session| target.heading(&session));
+        Self {
+            link: run.to_link(),
+            target,
+            description: heading.unwrap_or_default(),
+            action_count: run.commands.len(),
+            event_count: run.position,
+        }
+    }
+
+    /// Words the description again, after a change of language.
+    pub fn refresh_text(&mut self) {
+        if let Ok(Some(run)) = Run::from_link(&self.link) {
+            *self = Self::new(&run, self.target);
+        }
+    }
 }

@@ -47,6 +47,7 @@ impl Page {
         }
         // After an action on the run, Ctrl+Z undoes that action, even if the walkthrough editor is open.
         self.documents.undo_targets_run |= matches!(effect, Effect::Perform(_) | Effect::Toolbar(_));
+        self.view_state.explained.take_if(|_| !matches!(effect, Effect::View(ViewMsg::Explain(_))));
         let is_protocol_view = self.view_state.is_protocol_view;
         match effect {
             // While an imported log is open, the playback buttons move through it instead of the run.
@@ -64,6 +65,7 @@ impl Page {
             Effect::Runs(msg) => self.open(msg, environment),
             Effect::OpenExample(link) => self.open_example(link, environment),
             Effect::ToggleOption(option) => option_change::toggle_option(self, option, environment),
+            Effect::ReturnToOriginal => option_change::return_to_original(self, environment),
             Effect::Begin(run) => self.begin_run(*run, environment),
             Effect::ShowWalkthroughStep(step) => self.control().show_step(&step, environment),
             Effect::PlayWalkthrough(walkthrough) => {
@@ -72,7 +74,7 @@ impl Page {
                 self.control().play_walkthrough(*walkthrough);
             }
             Effect::GoToWalkthroughStep(number) => {
-                (self.notice, self.view_state.explained) = (None, None);
+                self.notice = None;
                 self.view_state.close();
                 self.control().go_to_walkthrough_step(number);
             }
@@ -124,7 +126,6 @@ impl Page {
             Effect::GoToNote => self.control().go_to_note(),
             Effect::Lesson(LessonMsg::Resume) => self.resume_lesson(environment),
             Effect::Lesson(msg) => {
-                self.view_state.explained = None;
                 self.control().update_lesson(msg);
                 // A goal is a task that came with a shared run. It has no lesson that could keep the attempt, so the
                 // attempt is saved as the user's own run.

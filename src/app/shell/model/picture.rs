@@ -29,26 +29,26 @@ impl Default for PanelContent {
     }
 }
 
-impl Page {
-    pub(crate) fn panel_content(&self, screen_rem: (f64, f64), widths: Widths) -> PanelContent {
-        let source = self.source();
+impl PanelContent {
+    pub fn of(page: &Page, screen_rem: (f64, f64), widths: Widths) -> Self {
+        let source = page.source();
         let arrangement = source.arrangement(screen_rem);
-        PanelContent {
+        Self {
             contents: source.panel_contents(&|pane| arrangement.shows(pane), widths),
             narration: Rc::new(source.narration().unwrap_or_default()),
             timeline: source.timeline().unwrap_or_default(),
             arrangement,
         }
     }
+}
 
-    /// `pointed_message` is the one whose arrow or row is under the pointer.
-    pub(crate) fn cluster_content(&self, pointed_message: Option<FlightName>) -> ClusterContent {
-        let source = self.source();
-        ClusterContent {
-            clients: source.clients().into(),
-            client_count: source.client_count(),
-            request_receipt: source.request_receipt(),
-            details: message_details(self, pointed_message),
-        }
+/// `pointed_message` is the one whose arrow or row is under the pointer.
+pub fn cluster_content(page: &Page, pointed_message: Option<FlightName>) -> ClusterContent {
+    let source = page.source();
+    ClusterContent {
+        clients: source.clients().into(),
+        client_count: source.client_count(),
+        request_receipt: source.request_receipt(),
+        details: message_details(page, pointed_message),
     }
 }

@@ -7,8 +7,10 @@ use super::page::Page;
 use super::source::choice::current_source;
 use super::source::interface::{Side, Source};
 use crate::app::panels::protocol_view::model::url::restore_selection;
+use crate::app::places::what_if::model::state::Finding;
 use crate::app::stage::cluster::view::scene::Scene;
 use crate::app::stage::narration::model::hint::{Hint, hint};
+use crate::app::stage::playback::model::player::LastPress;
 use crate::app::stage::run::model::comparison::ComparedRun;
 use crate::app::stage::run::model::protocol_view::Pane;
 use crate::app::stage::run::model::view_state::Overlay;
@@ -16,8 +18,14 @@ use crate::app::stage::run::model::view_state::Tools;
 use crate::lesson::Course;
 
 impl Page {
-    /// Rebuilds the text of the scene after a change of language.
+    /// Rebuilds the text that the model keeps, after a change of language.
     pub fn refresh_text(&mut self) {
+        if let Some(Finding::Counterexample(counterexample)) = &mut self.what_if.finding {
+            counterexample.refresh_text();
+        }
+        if let Some(counterexample) = &mut self.violation_search.counterexample {
+            counterexample.refresh_text();
+        }
         self.project();
     }
 
@@ -51,7 +59,7 @@ impl Page {
                     .look_for_entries(session, self.view_state.question_ending.map(|ending| ending.position));
             }
             // One delivery by hand can complete a wave, but the user is then following single events.
-            let is_single_edit = session.undo_position().is_some_and(|start| start + 1 == session.position());
+            let is_single_edit = self.playback.last_press == LastPress::OneAction(session.position());
             self.playback.is_after_wave = self.playback.shows_moves
                 && !is_single_edit
                 && self
@@ -72,10 +80,21 @@ impl Page {
             let headlines = self.source().side_headlines().map(|sides| sides.join(" "));
             self.playback.rest_at_headline(session, headlines);
         }
+        self.end_outdated_definition();
         let redraw_us = self.source().next_change_us();
         self.playback.redraw_us = redraw_us;
         if let Some((compared_run, scene)) = self.compared_run.as_mut().zip(compared_scene) {
             compared_run.set_scene(scene);
+        }
+    }
+
+    fn end_outdated_definition(&mut self) {
+        let headline = self.view_state.explained.and_then(|_| Some(self.source().narration()?.headline));
+        let previous_headline = self.view_state.explained_headline.take();
+        if previous_headline.is_none() || previous_headline == headline {
+            self.view_state.explained_headline = headline;
+        } else {
+            self.view_state.explained = None;
         }
     }
 

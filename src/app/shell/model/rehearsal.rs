@@ -5,6 +5,7 @@
 
 use super::message::PageMsg;
 use super::page::Page;
+use super::picture::{PanelContent, cluster_content};
 use crate::app::common::model::environment::PageEnvironment;
 use crate::app::common::model::log_import::{Imported, LogRequest};
 use crate::app::common::model::route::Route;
@@ -98,9 +99,14 @@ impl PageEnvironment for Nowhere {
 /// Computes what the browser would draw. The compiler must not omit the work for lack of a use.
 fn derive_picture(page: &Page) {
     let source = page.source();
-    black_box((page.panel_content(SCREEN_REM, Widths::default()), source.steps(), source.differences(), page.hint()));
+    black_box((
+        PanelContent::of(page, SCREEN_REM, Widths::default()),
+        source.steps(),
+        source.differences(),
+        page.hint(),
+    ));
     let Some((scene, at_us)) = page.scene.as_ref().zip(page.playhead_us()) else { return };
-    let content = page.cluster_content(None);
+    let content = cluster_content(page, None);
     let layout = content.placed_in(&SceneLayout::new(scene, &STAGE, &content.clients), scene);
     let arrows = Arrows::new(scene, &layout, &content.details, at_us, &Arrows::default());
     black_box(page.callout.as_ref().and_then(|callout| place_bubble(callout, scene, &layout, &arrows)));

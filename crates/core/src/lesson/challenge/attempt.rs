@@ -10,6 +10,9 @@ use super::{Challenge, Help, Outcome, is_student_action};
 use crate::executor::NEVER;
 use crate::session::Session;
 
+/// The fewest steps in which a student can use up the time of a challenge.
+const STEPS_PER_LIMIT: u64 = 10;
+
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Attempt {
     /// The [case](Challenge::cases) that the student is working on, or the challenge itself if no cases are used.
@@ -18,8 +21,10 @@ pub struct Attempt {
     /// The challenge with all its cases.
     full_challenge: Challenge,
     rules: AttemptRules,
-    /// Whether the student has acted or chosen a setting, in any round.
+    /// Whether the student has acted, in any round.
     has_tried: bool,
+    /// Whether the student has chosen the setting of this round. That counts as acting once it has played to an outcome.
+    has_chosen_setting: bool,
     /// Selects one of [`Challenge::cases_and_seeds`].
     round: usize,
     pub help_received: Help,
@@ -51,6 +56,10 @@ struct Failure {
     action_count: usize,
     /// The index of the first check of the goal that did not hold.
     unmet_check: Option<usize>,
+}
+
+fn has_action(session: &Session) -> bool {
+    session.commands().iter().any(is_student_action)
 }
 
 /// Identifies an attempt by its cluster and the student's actions, wherever the playhead is.
@@ -101,6 +110,7 @@ impl Attempt {
     /// Sets up the attempt for a student, with the help that they have had so far.
     pub fn assign(&mut self, round: usize, rules: AttemptRules, help_received: Help) {
         (self.rules, self.help_received, self.has_tried) = (rules, help_received, false);
+        self.has_chosen_setting = false;
         self.select_round(round, rules.ignores_cases);
         self.skip_revealed_cases();
     }
@@ -148,27 +158,40 @@ impl Attempt {
         Some(session)
     }
 
-    /// Starts again with the given setting and the same seed.
+    /// Starts again with the setting that the student has chosen.
     pub const fn choose_setting(&mut self, setting_index: usize) {
+        self.restart_with(setting_index);
+        self.has_chosen_setting = true;
+    }
+
+    /// Starts again with the given setting and the same seed.
+    pub const fn restart_with(&mut self, setting_index: usize) {
         (self.setting_index, self.failure) = (setting_index, None);
     }
 
     /// Starts again with the next case or seed. The hint is hidden, because it could give the new case away.
     pub fn retry(&mut self) {
         self.select_round(self.round + 1, self.rules.ignores_cases);
-        self.hint_number = 0;
-        self.choose_setting(0);
+        (self.hint_number, self.has_chosen_setting) = (0, false);
+        self.restart_with(0);
     }
 
     /// Takes the seed and the setting from a stored attempt.
     pub fn restore_from(&mut self, session: &Session) {
         self.select_seed(session.base().seed);
         self.setting_index = self.challenge.setting_of(session.base()).unwrap_or(0);
-        self.note_try(session);
+        self.has_chosen_setting = self.setting_index > 0;
+        self.has_tried |= has_action(session);
     }
 
-    fn note_try(&mut self, session: &Session) {
-        self.has_tried |= self.setting_index > 0 || session.commands().iter().any(is_student_action);
+    /// Whether the student has acted or chosen a setting in this run. Until then, its outcome counts for nothing.
+    pub fn is_begun(&self, session: &Session) -> bool {
+        self.has_chosen_setting || has_action(session)
+    }
+
+    /// The time at which one step ends at the latest, so that no single press runs out the clock.
+    pub fn step_end_us(&self, session: &Session) -> u64 {
+        session.playhead_us().max(self.challenge.start_us()) + self.challenge.limit_ms * 1_000 / STEPS_PER_LIMIT
     }
 
     pub fn failure(&self) -> Option<Outcome> {
@@ -189,7 +212,7 @@ impl Attempt {
     /// Evaluates the run, and returns the outcome if it is new. While the run `is_paused`, an attempt also fails if no
     /// action is left and waiting would not solve it.
     pub fn update_outcome(&mut self, session: &Session, is_paused: bool) -> Option<Outcome> {
-        self.note_try(session);
+        self.has_tried |= has_action(session);
         let (position, action_count) =
             (session.position(), session.commands().iter().filter(|action| is_student_action(action)).count());
         // The attempt reopens if the student undoes an action, or rewinds to before both the failure and its obstacle.
@@ -219,7 +242,7 @@ impl Attempt {
             action_count,
             unmet_check: self.challenge.unmet_check(session),
         });
-        if outcome != Outcome::Solved {
+        if outcome != Outcome::Solved && self.is_begun(session) {
             self.help_received.record_failure(checksum(session));
         }
         Some(outcome)

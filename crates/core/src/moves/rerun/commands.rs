@@ -6,6 +6,7 @@ use crate::explain::{acting_leader, connected_leader, is_leader};
 use crate::moves::correspondence::{Trade, harms_node};
 use crate::moves::derive::MoveKind;
 use crate::moves::deviation::{DeviationKind, Failure, Parting, Renumbering};
+use crate::moves::elections::{Divide, can_change_leader};
 use crate::moves::pause::Pause;
 use crate::moves::perform::{Hindrance, adapt, chosen_commands, drop_crossing_messages, perform};
 use crate::moves::round::{WAVES_MAX, deliveries};
@@ -40,7 +41,11 @@ impl Rerun {
             self.await_result(session, event_budget, |sim| acting_leader(sim).is_some());
         }
         if let (Err(parting), Some(&fault)) = (self.correspondence.match_roles(session.sim(), roles), fault) {
-            self.part(session, fault, parting);
+            return self.part(session, fault, parting);
+        }
+        let leaders = [roles.leader, acting_leader(session.sim())];
+        if !leaders.contains(&None) && can_change_leader(intended.original.series().main_command()) {
+            self.divide(session, Divide { positions: [intended.original.start(), session.position()], leaders });
         }
     }
 

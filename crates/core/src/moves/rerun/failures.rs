@@ -1,9 +1,10 @@
 //! Records where a rerun goes differently: a move that fails or is refused, and the fault at which the runs part.
 
 use super::Rerun;
+use crate::explain::acting_leader;
 use crate::milestone::refusals_in;
 use crate::moves::deviation::{Deviation, DeviationKind, Failure, Parting, is_refusal_for_leader};
-use crate::moves::results::compare_renumbered;
+use crate::moves::elections::Divide;
 use crate::moves::series::is_forced_timeout;
 use crate::raft::{ClientResponse, StateMachineRequest};
 use crate::session::Session;
@@ -34,9 +35,11 @@ impl Rerun {
     /// Records that the runs part at a command of the original, unless they have parted earlier.
     pub(super) fn part(&mut self, session: &Session, command: Placed, parting: Parting) {
         if self.rows_at_parting.is_none() {
-            let mut original = Session::clone(&self.original);
-            original.seek(command.step);
-            self.rows_at_parting = Some(compare_renumbered([&original, session], &self.renumberings));
+            let original_leader = self.original.after_step(command.step).and_then(|sim| acting_leader(&sim));
+            let leaders = [original_leader, acting_leader(session.sim())];
+            let rows = self.rows_before(command.step, session);
+            self.divide(session, Divide { positions: [command.step, session.position()], leaders });
+            self.rows_at_parting = Some(rows);
             self.record(session, command, command.step + 1, DeviationKind::Parted(parting));
         }
     }

@@ -10,17 +10,19 @@
 //! Waiting delays all later moves, so the two runs are aligned by their [turns](super::turns), and each has its own
 //! clock. Whatever goes differently is recorded as a [`Deviation`].
 //!
-//! This file keeps the two runs aligned. `commands` makes a move, `waiting` lets time pass for a result, and `failures`
-//! records the deviations.
+//! This file keeps the two runs aligned. `commands` makes a move, `waiting` lets time pass for a result, `failures`
+//! records the deviations, and `verdict` compares the results.
 
 mod commands;
 mod failures;
+mod verdict;
 mod waiting;
 
 use super::correspondence::{Correspondence, harms_node};
 use super::deviation::{Deviation, Renumbering};
+use super::elections::Divide;
 use super::pause::{Pause, Place};
-use super::results::{Row, compare_renumbered};
+use super::row::Row;
 use super::turns::{Aim, Turn, is_win, requested_entry, turns_of, user_writes};
 use crate::raft::ReplicaId;
 use crate::session::Session;
@@ -47,6 +49,9 @@ pub struct Rerun {
     deviations: Vec<Deviation>,
     correspondence: Correspondence,
     renumberings: Vec<Renumbering>,
+    divides: Vec<Divide>,
+    /// The first finished row that has differed at a divide, with the position of that divide in the original.
+    verdict_row: Option<(u64, Row)>,
     /// The results just before the runs parted, if they have.
     rows_at_parting: Option<Vec<Row>>,
     /// Whether a voter has refused because it had a leader, since the user last timed out a node.
@@ -75,6 +80,8 @@ impl Rerun {
             deviations: Vec::new(),
             correspondence: Correspondence::default(),
             renumberings: Vec::new(),
+            divides: Vec::new(),
+            verdict_row: None,
             rows_at_parting: None,
             was_vote_refused: false,
             lasting_request: None,
@@ -133,18 +140,6 @@ impl Rerun {
             step < original.position() && !matches!(command, Command::Append { .. } | Command::Ask { .. })
         };
         self.renumberings.iter().rfind(counts).map(|renumbering| renumbering.leader)
-    }
-
-    /// The results of the original and of the rerun, each up to its present.
-    pub fn compare(&self, runs: [&Session; 2]) -> Vec<Row> {
-        let mut rows = compare_renumbered(runs, &self.renumberings);
-        let has_parted = self.past_deviations(runs[0]).iter().any(Deviation::is_parting);
-        if let Some(earlier_rows) = self.rows_at_parting.as_ref().filter(|_| has_parted) {
-            for row in &mut rows {
-                row.is_comparable = row.is_comparable && earlier_rows.contains(row);
-            }
-        }
-        rows
     }
 
     /// The commands that have not had their turn, at the times of the rerun.

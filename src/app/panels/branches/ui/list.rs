@@ -3,12 +3,12 @@
 
 use crate::app::common::ui::button::Button;
 use crate::app::common::ui::text_field::Text;
+use crate::app::panels::branches::model::origin;
 use crate::app::stage::run::model::branch_message::BranchMsg;
-use crate::app::stage::run::model::comparison::{ComparisonTarget, branch_name, forking_command};
+use crate::app::stage::run::model::comparison::{ComparisonTarget, branch_name};
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::ui::{PanelContext, close_panel_button};
 use crate::label;
-use crate::report::wording;
 use crate::session::BranchView;
 use yew::prelude::*;
 
@@ -20,16 +20,6 @@ fn button(text: String, branch_title: &str, msg: BranchMsg, on_effect: &Callback
 
 fn branch_item(branch: &BranchView, &PanelContext { run, session, on_effect, .. }: &PanelContext<'_>) -> Html {
     let (id, name) = (branch.id, branch_name(session, branch.id));
-    // A sentence that says where the branch left its parent, and by which action.
-    let origin_sentence = session.fork_of(id).zip(forking_command(session, id)).map(|(fork, command)| {
-        let action_sentence = wording::action_sentence(session, &command);
-        wording::phrases(session).branch_origin(
-            &branch_name(session, fork.from),
-            fork.at_us,
-            action_sentence,
-            branch.length,
-        )
-    });
     let this_branch = ComparisonTarget::Branch(id);
     let on_rename = on_effect.reform(move |name| Effect::Branches(BranchMsg::Name(id, name)));
     html! {
@@ -40,7 +30,7 @@ fn branch_item(branch: &BranchView, &PanelContext { run, session, on_effect, .. 
                 text={name.clone()}
                 on_change={on_rename}
             />
-            <p class="note">{ wording::plain(session, &origin_sentence.unwrap_or_default()) }</p>
+            <p class="note">{ origin(session, branch) }</p>
             <p class="do">
                 if branch.is_current {
                     <span class="note">{ label!("panel-you-are-here") }</span>

@@ -95,11 +95,11 @@ fn the_listed_tasks_run_in_the_listed_order_and_cancelled_ones_never_do() {
 fn a_task_leaves_the_list_only_by_running_or_by_being_shown_as_cancelled() {
     let [replaced_count, cancelled_count] = [Cell::new(0), Cell::new(0)];
     random_runs(|session, node, context| {
-        // Unlike a copy, a replay has the whole trace of an unfinished event.
-        let [mut stepped, mut crashed] = [(); 2].map(|()| Session::from_run(session.detached().run()).unwrap());
+        let [mut stepped, mut crashed] = [session.detached(), session.detached()];
         let crash = Command::Crash { replica: node, keep_unflushed: false };
         let has_crashed = crashed.act(crash).is_ok();
-        assert!(stepped.step_task(), "{context}");
+        // A transaction restores the trace of an unfinished event, which a copy lacks.
+        stepped.transaction(|session| session.step_task().ok_or(())).expect(context);
         for moved in [Some(stepped), has_crashed.then_some(crashed)].iter().flatten() {
             for node in session.sim().ids() {
                 let (old, new) = (list(session, node), list(moved, node));

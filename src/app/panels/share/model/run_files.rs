@@ -15,7 +15,7 @@ pub enum RunFile {
 impl RunFile {
     /// The files to offer. The first holds all of the user's work.
     pub fn offered(session: &Session) -> Vec<Self> {
-        if session.branches().len() > 1 { vec![Self::AllBranches, Self::Scenario] } else { vec![Self::Scenario] }
+        if store::fits_scenario(session) { vec![Self::Scenario] } else { vec![Self::AllBranches, Self::Scenario] }
     }
 
     pub fn label(self) -> String {

@@ -27,6 +27,10 @@ impl App {
                 msg,
                 AppMsg::Go(_) | AppMsg::FollowLink(_) | AppMsg::LinkPasted(_) | AppMsg::Page(PageMsg::Unload)
             );
+        let is_hiding = matches!(msg, AppMsg::Page(PageMsg::TabHidden(true)));
+        if (is_leaving || is_hiding) && self.page.control().settle_challenge() {
+            self.page.synchronise(&mut self.environment);
+        }
         // The address does not follow playback, and many controls can replace the run while it plays.
         let may_replace_playing_run =
             self.page.is_moving() && !matches!(msg, AppMsg::Page(PageMsg::Tick(_) | PageMsg::WorkerReport(..)));

@@ -16,8 +16,10 @@ use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::lesson_player::{ChallengeMsg, LessonMsg};
 use crate::app::stage::saved_runs::model::current::RunsMsg;
 use crate::app::stage::saved_runs::model::store;
-use crate::lesson::{Course, StudentResponse};
+use crate::lesson::challenge::{Attempt, Outcome};
+use crate::lesson::{Course, Lesson, StudentResponse};
 use crate::scenario::Chapter;
+use crate::seeds::sample;
 
 const CHALLENGE: &str = "?lesson=who-leads&chapter=6";
 
@@ -322,15 +324,91 @@ fn the_prepared_actions_of_a_challenge_are_no_attempt() {
 }
 
 #[test]
-fn running_out_of_time_is_an_attempt() {
-    let mut tab = BrowserTab::sandbox();
-    tab.sign_in(7, "ada");
-    tab.follow(CHALLENGE);
-    while tab.page().context().challenge_attempt().unwrap().failure().is_none() {
-        assert!(tab.solution_button().is_none());
-        tab.send(Effect::Playback(PlaybackMsg::Step { is_event: true }));
+fn running_out_of_time_is_an_attempt_only_after_an_action() {
+    for has_acted in [false, true] {
+        let mut tab = BrowserTab::sandbox();
+        tab.sign_in(7, "ada");
+        tab.follow(CHALLENGE);
+        if has_acted {
+            let (_, node, _) = tab.page().session().unwrap().sim().election_timers()[0];
+            tab.play(time_out(node.0 + 1));
+        }
+        while tab.page().context().challenge_attempt().unwrap().failure().is_none() {
+            assert_eq!(tab.solution_button().is_some(), has_acted);
+            tab.send(Effect::Playback(PlaybackMsg::Step { is_event: true }));
+        }
+        tab.send(Effect::Challenge(ChallengeMsg::Retry));
+        tab.reload();
+        assert_eq!(tab.solution_button().is_some(), has_acted);
     }
-    tab.send(Effect::Challenge(ChallengeMsg::Retry));
-    tab.reload();
-    assert!(tab.solution_button().is_some());
+}
+
+impl BrowserTab {
+    fn attempt(&self) -> &Attempt {
+        self.page().lesson_player.course().unwrap().attempt().unwrap()
+    }
+
+    /// The open challenge of a lesson, after its introduction.
+    fn at_challenge(lesson: &Lesson) -> Self {
+        let mut tab = Self::open(&format!("?lesson={}&chapter={}", lesson.name, lesson.chapters.len() + 1));
+        tab.play(Effect::SkipBeats);
+        tab
+    }
+}
+
+#[test]
+fn no_single_press_ends_a_challenge_and_waiting_is_no_attempt() {
+    let presses = [PlaybackMsg::Step { is_event: false }, PlaybackMsg::Step { is_event: true }, PlaybackMsg::PlayPause];
+    for lesson in sample(LESSONS.iter().filter(|lesson| lesson.is_listed() && lesson.challenge.is_some())) {
+        for press in presses {
+            let mut tab = BrowserTab::at_challenge(lesson);
+            tab.play(Effect::Playback(press));
+            assert_ne!(tab.attempt().failure(), Some(Outcome::OutOfTime), "{}, {press:?}", lesson.name);
+        }
+        let mut tab = BrowserTab::at_challenge(lesson);
+        for _ in 0..1_000 {
+            if tab.attempt().failure().is_none() {
+                tab.send(Effect::Playback(presses[0]));
+            }
+        }
+        assert!(tab.attempt().failure().is_some() && tab.attempt().help_received.failures() == 0, "{}", lesson.name);
+    }
+}
+
+#[test]
+fn a_setting_counts_as_an_attempt_only_once_it_has_played_to_an_outcome() {
+    let mut outcome_counts = [0; 2];
+    for lesson in LESSONS.iter().filter(|lesson| lesson.is_listed() && lesson.challenge.is_some()) {
+        let challenge = BrowserTab::at_challenge(lesson).attempt().challenge.clone();
+        for index in (0..challenge.runs.len()).filter(|_| challenge.runs.len() > 1) {
+            let mut tab = BrowserTab::at_challenge(lesson);
+            tab.play(Effect::Challenge(ChallengeMsg::ChooseSetting(index)));
+            let has_failed = tab.attempt().failure().is_some();
+            assert_eq!(tab.attempt().help_received.failures(), usize::from(has_failed), "{}, {index}", lesson.name);
+            outcome_counts[usize::from(has_failed)] += 1;
+        }
+    }
+    assert!(outcome_counts.iter().all(|&count| count > 0));
+}
+
+#[test]
+fn a_winning_move_counts_although_the_student_leaves_while_it_plays() {
+    let ways: [fn(&mut BrowserTab); 4] = [
+        |tab| tab.open_assignment(7),
+        |tab| tab.go(Place::Sandbox),
+        |tab| tab.send(PageMsg::TabHidden(true)),
+        BrowserTab::leave_and_return,
+    ];
+    for leave in ways {
+        let mut tab = BrowserTab::sandbox();
+        tab.sign_in(7, "ada");
+        tab.follow(CHALLENGE);
+        let roles = tab.attempt().challenge.roles.clone();
+        let node = |number: u8| roles.get(usize::from(number) - 1).copied().unwrap_or(number);
+        [restart(node(4)), restart(node(5))].into_iter().for_each(|msg| tab.play(msg));
+        tab.send(time_out(node(4)));
+        assert!(tab.page().is_moving() && tab.credited_solutions() == 0);
+        leave(&mut tab);
+        assert_eq!(tab.credited_solutions(), 1);
+    }
 }

@@ -111,7 +111,11 @@ fn every_challenge_is_solved_in_turns_and_not_by_play_alone() {
     for (name, challenge) in LESSONS.iter().filter_map(|lesson| Some((&lesson.name, lesson.challenge.as_ref()?))) {
         let mut visit = Visit::at_challenge(name);
         visit.send(Effect::Playback(PlaybackMsg::Pace(crate::app::stage::playback::model::player::Pace::Fast)));
-        visit.play(Effect::Playback(PlaybackMsg::PlayPause));
+        for _ in 0..1_000 {
+            if visit.failure().is_none() {
+                visit.play(Effect::Playback(PlaybackMsg::PlayPause));
+            }
+        }
         assert!(visit.failure().is_some() && !visit.card().text.is_empty(), "{name}");
 
         visit.play(Effect::Challenge(ChallengeMsg::Retry));

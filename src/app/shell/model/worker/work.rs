@@ -75,7 +75,7 @@ fn find_counterexample(
 ) -> Result<(), InputError> {
     // Prefer a stored counterexample: it is already minimal, and random faults almost never trigger some bugs.
     if let Some(found_run) = counterexample::stored_counterexample(proposal.family(family), proposal.change) {
-        send_report(Report::Shrunk(to_counterexample(&found_run, SearchTarget::Violation)));
+        send_report(Report::Shrunk(Counterexample::new(&found_run.run, SearchTarget::Violation)));
         return Ok(());
     }
     let (mut random_search, events_max) = proposal.search(family)?;
@@ -88,28 +88,16 @@ fn find_counterexample(
 
 /// Simplifies a found run as far as possible. Reports each change in its number of actions, and the result.
 fn shrink(found_run: FoundRun, target: SearchTarget, send_report: &mut dyn FnMut(Report)) {
-    send_report(Report::Shrinking(to_counterexample(&found_run, target)));
+    send_report(Report::Shrinking(Counterexample::new(&found_run.run, target)));
     let mut shrinker = RunShrinker::of(found_run);
     let mut action_count = shrinker.smallest().run.commands.len();
     while shrinker.step() {
         let new_action_count = shrinker.smallest().run.commands.len();
         if std::mem::replace(&mut action_count, new_action_count) != new_action_count {
-            send_report(Report::Shrinking(to_counterexample(shrinker.smallest(), target)));
+            send_report(Report::Shrinking(Counterexample::new(&shrinker.smallest().run, target)));
         }
     }
-    send_report(Report::Shrunk(to_counterexample(shrinker.smallest(), target)));
-}
-
-/// A found run as the page shows it: its link, a sentence about how it ends, and its numbers of actions and events.
-fn to_counterexample(FoundRun { run, .. }: &FoundRun, target: SearchTarget) -> Counterexample {
-    let heading = Session::from_run(run.clone()).ok().and_then(|session| target.heading(&session));
-    Counterexample {
-        link: run.to_link(),
-        target,
-        description: heading.unwrap_or_default(),
-        action_count: run.commands.len(),
-        event_count: run.position,
-    }
+    send_report(Report::Shrunk(Counterexample::new(&shrinker.smallest().run, target)));
 }
 
 /// Runs the trials in slices, and reports the progress after each, until `advance` says that all are complete.

@@ -6,6 +6,7 @@ use super::Root;
 use crate::app::common::ui::bridge::Bridge;
 use crate::app::common::ui::browser;
 use crate::app::shell::model::message::PageMsg;
+use crate::app::shell::model::picture::{PanelContent, cluster_content};
 use crate::app::shell::model::slide::Slide;
 use crate::app::shell::ui::message::RootMsg;
 use crate::app::shell::ui::settings;
@@ -49,7 +50,7 @@ impl Root {
         if !self.panels.is_due(if is_waiting { PANEL_MS_PER_NODE * f64::from(node_count) } else { 0.0 }) {
             return false;
         }
-        let mut content = self.app.page().panel_content(self.sizes.screen_rem(), self.sizes.widths());
+        let mut content = PanelContent::of(self.app.page(), self.sizes.screen_rem(), self.sizes.widths());
         if content.narration == self.panels.content.narration {
             content.narration = self.panels.content.narration.clone();
         } else {
@@ -99,7 +100,7 @@ impl Root {
         let delivered_messages = if is_animated { source.delivered_since(self.refreshed_position) } else { Vec::new() };
         self.refreshed_position = self.app.page().session().map_or(0, |session| session.begun());
         let playhead_us = self.app.page().playhead_us().unwrap_or(0);
-        self.main_viewport.content = self.app.page().cluster_content(self.pointed_message);
+        self.main_viewport.content = cluster_content(self.app.page(), self.pointed_message);
         self.compared_viewport.content.request_receipt = source.compared_receipt();
         self.main_viewport.lay_out(scene, playhead_us, &delivered_messages);
         let callout = self.app.page().callout.as_ref().zip(self.main_viewport.layout.as_ref());

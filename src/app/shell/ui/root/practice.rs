@@ -4,14 +4,13 @@ use crate::app::places::assignments::ui::screen::assignment_page;
 use crate::app::places::practice::ui::screen::{KindSwitch, problem_or_worksheet};
 use crate::app::shell::model::app::{AppMsg, LessonDownload, PlaceStates, PracticePage};
 use crate::label;
-use crate::report::wording::language;
 use yew::prelude::*;
 
 pub fn content(page: &PracticePage, place_states: &PlaceStates, send: &Callback<AppMsg>) -> Html {
     match page {
         PracticePage::Problems(request) => html! {
             <>
-                <KindSwitch key={language().code()} current_kind={request.kind} />
+                <KindSwitch current_kind={request.kind} />
                 { problem_or_worksheet(&place_states.practice, *request, &send.reform(AppMsg::Practice)) }
             </>
         },
@@ -25,7 +24,7 @@ pub fn content(page: &PracticePage, place_states: &PlaceStates, send: &Callback<
         ),
         PracticePage::Invalid(_, error) => html! {
             <>
-                <KindSwitch key={language().code()} current_kind={None} />
+                <KindSwitch current_kind={None} />
                 <main>
                     <h1 tabindex="-1">{ label!("practice-bad-link") }</h1>
                     <p role="alert">{ error.clone() }</p>

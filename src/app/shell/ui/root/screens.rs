@@ -185,7 +185,7 @@ impl Root {
         let (page, place_states, callbacks) = (self.app.page(), self.app.place_states(), &self.callbacks);
         if let Some(practice_page) = &place_states.practice_page {
             return Some(html! {
-                <div class="screen">
+                <div key={language().code()} class="screen">
                     if !browser::is_embedded() {
                         { self.header() }
                     }

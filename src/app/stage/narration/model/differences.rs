@@ -6,9 +6,9 @@ use crate::app::stage::narration::view::deviations::describe_difference;
 use crate::app::stage::narration::view::results::{ResultTable, result_table};
 use crate::app::stage::run::model::comparison::ComparedRun;
 use crate::app::stage::run::model::context::RunContext;
-use crate::app::stage::run::model::option_change::{OptionChange, Outcome};
+use crate::app::stage::run::model::option_change::OptionChange;
 use crate::app::stage::steps::view::move_names::series_name;
-use crate::moves::{Cell, Difference, Rerun, Row, series_at};
+use crate::moves::{Cell, Difference, Emphasis, Peculiarity, Rerun, Row, series_at};
 use crate::report::narration::headline::{headline, headlines_on_one_subject};
 use crate::report::narration::leadership::winners;
 use crate::report::wording::{self, language};
@@ -51,7 +51,7 @@ fn parting_of_branches(session: &Session, compared_run: &ComparedRun) -> Option<
     Some(label!("comparison-branches-part", name = name_in(session).or_else(|| name_in(compared_run.session()))?))
 }
 
-fn join(sentences: [Option<String>; 2]) -> Option<String> {
+fn join(sentences: [Option<String>; 3]) -> Option<String> {
     sentences
         .into_iter()
         .flatten()
@@ -62,12 +62,12 @@ fn join(sentences: [Option<String>; 2]) -> Option<String> {
 fn protocol_sentence(runs: [&Session; 2], rerun: &Rerun, rows: &[Row]) -> Option<String> {
     let [session, repeated] = runs;
     let openings = runs.map(|run| label!("repeat-in-protocol", protocol = wording::words(run).protocol));
-    let difference = Difference::between(runs, rows, rerun.past_deviations(session));
-    let renumbering = rerun.renumbering_leader(session).and_then(|leader| {
+    let difference = rerun.difference(runs, rows, Emphasis::Cause);
+    let parting = rerun.parting(session).map(Difference::Deviation);
+    // The reason for parting may name a later leader.
+    let renumbering = rerun.renumbering_leader(session).filter(|_| parting.is_none()).map(|leader| {
         let node = language().who(leader);
         let sentence = match difference {
-            // The reason for parting may name a later leader.
-            Some(Difference::Deviation(deviation)) if deviation.is_parting() => return None,
             _ if winners(repeated).next() != Some(leader) => tr!("repeat-renumbered-earlier"),
             None | Some(Difference::Winners | Difference::Peculiarity(0, _)) => {
                 tr!("repeat-renumbered", opening = openings[1].clone(), node = node)
@@ -75,9 +75,10 @@ fn protocol_sentence(runs: [&Session; 2], rerun: &Rerun, rows: &[Row]) -> Option
             // The first sentence has named the protocol.
             Some(_) => tr!("repeat-renumbered-there", node = node),
         };
-        Some(wording::plain(repeated, &sentence))
+        wording::plain(repeated, &sentence)
     });
-    join([difference.map(|difference| describe_difference(runs, openings, difference)), renumbering])
+    let describe = |difference| describe_difference(runs, openings.clone(), difference);
+    join([difference.map(describe), parting.map(describe), renumbering])
 }
 
 fn of_comparison(session: &Session, compared_run: &ComparedRun) -> Differences {
@@ -109,14 +110,18 @@ fn of_option_change(repeated: &Session, change: &OptionChange) -> Option<String>
     let renumbering = change
         .renumbering_leader
         .map(|leader| wording::plain(repeated, &tr!("repeat-followed-leader", node = language().who(leader))));
-    let outcome = match change.outcome {
-        Outcome::Differs(difference) => {
-            Some(describe_difference([original, repeated], [String::new(), opening], difference))
+    let describe = |difference| describe_difference([original, repeated], [String::new(), opening.clone()], difference);
+    let outcome = match change.difference {
+        Some(Difference::Peculiarity(_, Peculiarity::PreVoteRounds)) => {
+            is_compared.then(|| label!("option-only-pre-votes"))
         }
-        Outcome::SameAfterPreVotes => is_compared.then(|| label!("option-only-pre-votes")),
-        Outcome::Same => is_compared.then(|| label!("option-same-result", options = options_name)),
+        None if change.parting.is_some() => None,
+        None | Some(Difference::Peculiarity(..)) => {
+            is_compared.then(|| label!("option-same-result", options = options_name))
+        }
+        Some(difference) => Some(describe(difference)),
     };
-    join([outcome, renumbering])
+    join([outcome, change.parting.map(Difference::Deviation).map(describe), renumbering])
 }
 
 pub fn differences(run: RunContext<'_>) -> Differences {

@@ -171,7 +171,8 @@ pub fn narrate(run: RunContext<'_>) -> Option<Narration> {
     let session = run.session?;
     let statement = headline(session);
     let is_detailed = run.view_state.is_protocol_view && !run.playback.is_active() && session.begun() > 0;
-    let mut narration = narration_under(session, &statement, is_detailed || is_single_event(run));
+    let mut narration =
+        narration_under(session, &statement, is_detailed || is_single_event(run) && session.begun() > 0);
     if is_detailed {
         // If the run changes a rule of the protocol, add what the standard rule would have decided.
         let standard_outcome = run.callout.and_then(|callout| callout.standard_outcome.clone()).unwrap_or_default();

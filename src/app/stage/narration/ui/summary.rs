@@ -17,7 +17,6 @@ use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::lesson_player::LessonMsg;
 use crate::app::stage::run::model::view_state::ViewMsg;
 use crate::app::stage::run::ui::PanelContext;
-use crate::app::stage::saved_runs::model::current::RunsMsg;
 use crate::label;
 use crate::report::narration::summary;
 use std::rc::Rc;
@@ -68,8 +67,8 @@ pub struct NarrationPanelProps {
     pub differences: Differences,
     /// The position after the first event in which two compared branches differ.
     pub parting_position: Option<u64>,
-    /// Opens the original, if the run has just been repeated with other options.
-    pub way_back: Option<RunsMsg>,
+    /// Whether the run has just been repeated with other options.
+    pub has_original: bool,
     pub on_effect: Callback<Effect>,
     pub on_sentence: Callback<SentenceMsg>,
     pub on_why: Callback<()>,
@@ -187,8 +186,8 @@ pub fn NarrationPanel(props: &NarrationPanelProps) -> Html {
                 if props.is_live_note {
                     <Button onclick={on_effect.reform(|_| Effect::ShowLiveCode(true))}>{ label!("qr-show") }</Button>
                     <Button onclick={on_effect.reform(|_| Effect::CloseLiveQuestion)}>{ label!("qr-close") }</Button>
-                } else if let Some(msg) = props.way_back.clone() {
-                    <Button class="undo" onclick={on_effect.reform(move |_| Effect::Runs(msg.clone()))}>
+                } else if props.has_original {
+                    <Button class="undo" onclick={on_effect.reform(|_| Effect::ReturnToOriginal)}>
                         { label!("option-undo") }
                     </Button>
                 } else if let Some(undo_label) = &props.undo_label {
@@ -260,7 +259,7 @@ pub fn panel(
             evidence={if is_at_answer { answer_evidence(run) } else { Evidence::default() }}
             withholds_controls={run.withholds_controls()}
             is_for_reader={run.is_for_reader()}
-            way_back={run.toolbar.option_change.as_ref().filter(|_| has_buttons).map(|change| change.way_back())}
+            has_original={has_buttons && run.toolbar.option_change.is_some()}
             on_effect={on_effect.clone()}
             on_sentence={on_sentence.clone()}
             on_why={on_why.clone()}

@@ -101,8 +101,8 @@ pub fn describe_difference(runs: [&Session; 2], openings: [String; 2], differenc
             describe_peculiarity(runs[side], openings[side].clone(), peculiarity)
         }
         Difference::Winners => label!("repeat-other-winners"),
-        Difference::Result { row, leader } => {
-            let sentence = tr!("repeat-result", opening = opening, result = repeated_result(repeated, row, leader));
+        Difference::Result(row) => {
+            let sentence = tr!("repeat-result", opening = opening, result = repeated_result(repeated, row));
             wording::plain(repeated, &sentence)
         }
     }

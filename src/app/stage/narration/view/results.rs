@@ -2,7 +2,7 @@
 //! sentence for a changed option.
 
 use crate::moves::{Cell, Row, Subject, Trigger};
-use crate::raft::{MemberChange, ReplicaId, ReplicaSet};
+use crate::raft::{MemberChange, ReplicaSet};
 use crate::report::entry_names::read_result;
 use crate::report::wording::{self, language};
 use crate::session::Session;
@@ -65,6 +65,7 @@ fn cell_text(session: &Session, subject: Subject, cell: Cell, other_cell: Cell) 
             (_, Trigger::Forced) => tr!("cell-forced", node = language().who(node)),
             (_, Trigger::Transfer) => tr!("cell-by-transfer", node = language().who(node)),
         },
+        Cell::Kept(node) => tr!("cell-kept", node = language().who(node)),
         Cell::Vacated(node) => tr!("cell-vacated", node = language().who(node)),
         Cell::Committed { count } => tr!("cell-committed", count = count),
         Cell::Doomed => tr!("cell-doomed"),
@@ -92,8 +93,8 @@ pub fn result_table(runs: [&Session; 2], names: [String; 2], rows: &[Row]) -> Op
     Some(ResultTable { names, rows: rows.iter().enumerate().map(word).collect() })
 }
 
-/// Says who leads in the second run of a row, as a clause. `previous_leader` has won the election before.
-fn leader_clause([original, repeated]: [Cell; 2], previous_leader: Option<ReplicaId>) -> Sentence {
+/// Says who leads in the second run of a row, as a clause.
+fn leader_clause([original, repeated]: [Cell; 2]) -> Sentence {
     let name = |node| language().who(node);
     match (original, repeated) {
         (Cell::Won { node: other, .. }, Cell::Won { node, .. }) if node != other => {
@@ -104,21 +105,21 @@ fn leader_clause([original, repeated]: [Cell; 2], previous_leader: Option<Replic
         }
         (_, Cell::Won { node, .. }) => tr!("repeat-elected", node = name(node)),
         (_, Cell::Vacated(node)) => tr!("repeat-steps-down", node = name(node)),
-        (Cell::Won { node: other, .. }, _) => match previous_leader {
-            Some(leader) if leader != other => tr!("repeat-keeps-leading", node = name(leader), other = name(other)),
-            _ => tr!("repeat-not-elected", node = name(other)),
-        },
+        (Cell::Won { node: other, .. }, Cell::Kept(leader)) if leader != other => {
+            tr!("repeat-keeps-leading", node = name(leader), other = name(other))
+        }
+        (Cell::Won { .. }, Cell::Kept(leader)) => tr!("repeat-needs-no-election", node = name(leader)),
+        (Cell::Won { node, .. }, _) => tr!("repeat-not-elected", node = name(node)),
         (Cell::Vacated(node), _) => tr!("repeat-does-not-step-down", node = name(node)),
         _ => Sentence::default(),
     }
 }
 
-/// Says what has become of a row's subject in the second run, as a clause. `leader` is the node that leads there at the
-/// end, if it has won the last election before this row.
-pub fn repeated_result(repeated: &Session, row: Row, leader: Option<ReplicaId>) -> Sentence {
+/// Says what has become of a row's subject in the second run, as a clause.
+pub fn repeated_result(repeated: &Session, row: Row) -> Sentence {
     let [original_cell, cell] = row.cells;
     let request = match row.subject {
-        Subject::Leader(_) => return leader_clause(row.cells, leader),
+        Subject::Leader(_) => return leader_clause(row.cells),
         Subject::Violation => {
             return match cell {
                 Cell::Violated(property) => {

@@ -142,6 +142,26 @@ pub enum PlaybackMsg {
     UntilRule(&'static ProtocolRule),
 }
 
+/// A press that the narration describes in its own way, until the next press moves the run. After any other, the text
+/// depends only on the moment.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(crate) enum LastPress {
+    #[default]
+    Other,
+    /// It has moved by one event or task, which is described even if it is routine.
+    OneEvent,
+    /// It has made one action, which ends at this position. A single delivery is described even if it completes a wave.
+    OneAction(u64),
+    /// It has set up a contested election, which ends at this position.
+    Contest(u64),
+}
+
+impl LastPress {
+    const fn of_step(is_event: bool) -> Self {
+        if is_event { Self::OneEvent } else { Self::Other }
+    }
+}
+
 /// The playback state.
 #[derive(Clone, Debug, Default)]
 pub struct PlaybackState {
@@ -151,8 +171,7 @@ pub struct PlaybackState {
     pause_left_ms: f64,
     /// How much virtual time passes per unit of real time.
     speed_us_per_ms: f64,
-    /// Whether the last command moved by one event, which the narration then describes.
-    is_single: bool,
+    pub(crate) last_press: LastPress,
     /// Whether playback has gone on without a stop since the user's last action.
     pub(crate) follows_action: bool,
     /// Whether every event on the way to a position must be seen.
@@ -237,7 +256,7 @@ impl PlaybackState {
     /// Whether the narration should describe the last event even if it is routine.
     #[must_use]
     pub const fn is_single(&self) -> bool {
-        self.is_single
+        matches!(self.last_press, LastPress::OneEvent)
     }
 
     /// Stops playback, a skip, a round or a glide.
@@ -259,7 +278,7 @@ impl PlaybackState {
         self.recorded_wave = None;
         self.pause_left_ms = ACTION_PAUSE_MS;
         self.speed_us_per_ms = 0.0;
-        self.is_single = false;
+        self.last_press = LastPress::Other;
     }
 
     /// Stays at the current moment for a time, and then stops.
@@ -273,6 +292,9 @@ impl PlaybackState {
     /// delivered a message. Decisions that were already shown get callouts again.
     pub(crate) fn pause_after_action(&mut self, session: &Session) {
         self.pause_to_look();
+        if session.undo_position().is_some_and(|start| start + 1 == session.position()) {
+            self.last_press = LastPress::OneAction(session.position());
+        }
         self.end_watching();
         self.follows_action = self.is_playing();
         self.callout_pauses.shown_decisions.clear();
@@ -365,7 +387,7 @@ impl PlaybackState {
             PlaybackMsg::Step { is_event } => return self.step(is_event, session),
             PlaybackMsg::Back { is_event } => {
                 self.stop();
-                self.is_single = is_event;
+                self.last_press = LastPress::of_step(is_event);
                 if self.task_moves.reverse(session) {
                     return None;
                 }
@@ -378,12 +400,12 @@ impl PlaybackState {
             }
             PlaybackMsg::GoTo(at_us) => {
                 self.stop();
-                self.is_single = false;
+                self.last_press = LastPress::Other;
                 session.seek_time(at_us);
             }
             PlaybackMsg::GoToStep(step) => {
                 self.stop();
-                self.is_single = false;
+                self.last_press = LastPress::Other;
                 session.seek(step.min(session.length()));
             }
             PlaybackMsg::PlayTo(step) => {
@@ -392,12 +414,12 @@ impl PlaybackState {
             }
             PlaybackMsg::Task => {
                 self.stop();
-                self.is_single = true;
+                self.last_press = LastPress::OneEvent;
                 session.step_task();
             }
             PlaybackMsg::Last(jump) => {
                 self.stop();
-                self.is_single = false;
+                self.last_press = LastPress::Other;
                 session.seek(session.last_before(jump).unwrap_or(0));
             }
             PlaybackMsg::Until(condition) => self.start_skip(Skip::new(Target::Condition(condition), session), session),
@@ -411,7 +433,7 @@ impl PlaybackState {
     /// Runs a node's [tasks](super::next_task) up to the goal. Returns a notice if it does not come.
     pub(crate) fn run_tasks(&mut self, session: &mut Session, node: ReplicaId, goal: TaskGoal) -> Option<Notice> {
         self.stop();
-        self.is_single = true;
+        self.last_press = LastPress::OneEvent;
         let reason = self.task_moves.run(session, node, goal).err()?;
         Some(if session.is_full() { Notice::Full } else { Notice::Never(reason) })
     }
@@ -419,7 +441,7 @@ impl PlaybackState {
     /// Starts a skip, which can be undone like an action.
     fn start_skip(&mut self, skip: Skip, session: &mut Session) {
         self.stop();
-        self.is_single = false;
+        self.last_press = LastPress::Other;
         session.mark_place();
         self.last_skip = Some(skip);
         self.drive = Drive::Skip(skip);
@@ -428,7 +450,7 @@ impl PlaybackState {
     /// Goes to the next change, or to the next event, at once. The view animates the difference afterwards.
     fn step(&mut self, is_single_event: bool, session: &mut Session) -> Option<Notice> {
         self.stop();
-        self.is_single = is_single_event;
+        self.last_press = LastPress::of_step(is_single_event);
         let has_stepped = if is_single_event && self.viewer.is_none() {
             // This also keeps the state before the event, so that the view can show what changed.
             session.step_and_look()

@@ -40,17 +40,23 @@ pub(super) fn step_forward(session: &mut Session, only_node: Option<ReplicaId>, 
     session.position() > start_position
 }
 
-/// Goes to the previous stop or notable decision.
+/// Goes to the previous stop or notable decision, however far back that is.
 pub(super) fn step_back(session: &mut Session, is_simple_sandbox: bool) {
     session.step_back();
-    let stop_position = last_stop(session).unwrap_or(0);
-    // A notable decision after that stop is nearer, and so takes precedence.
-    let decisions = Decision::since(session, stop_position.max(session.position().saturating_sub(SEARCHED_STEPS_MAX)));
-    let notable_decision = decisions.into_iter().rfind(|(position, decision)| {
-        decision.is_notable()
-            && session.after_step(*position).is_some_and(|sim| deserves_stop(&sim, decision, is_simple_sandbox))
-    });
-    session.seek(notable_decision.map_or(stop_position, |(position, _)| position));
+    loop {
+        let (stop, search_start) = (last_stop(session), session.position().saturating_sub(SEARCHED_STEPS_MAX));
+        // A notable decision after that stop is nearer, and so takes precedence.
+        let decisions = Decision::since(session, stop.unwrap_or(search_start));
+        let notable_decision = decisions.into_iter().rfind(|(position, decision)| {
+            decision.is_notable()
+                && session.after_step(*position).is_some_and(|sim| deserves_stop(&sim, decision, is_simple_sandbox))
+        });
+        let found = notable_decision.map(|(position, _)| position).or(stop);
+        session.seek(found.unwrap_or(search_start));
+        if found.is_some() || search_start == 0 {
+            return;
+        }
+    }
 }
 
 /// Continues for as long as the next step would repeat the outcome of the last one.

@@ -8,7 +8,7 @@ use crate::app::common::model::route::COMPARED_PROTOCOL;
 use crate::app::common::view::options::with_protocol;
 use crate::app::stage::cluster::view::scene::{Scene, scene};
 use crate::executor::NEVER;
-use crate::moves::{Rerun, Row, Series, compare};
+use crate::moves::{Rerun, Row, compare};
 use crate::raft::{ReplicaId, ReplicaSet};
 use crate::report::wording::{language, words};
 use crate::scenario::Run;
@@ -234,14 +234,4 @@ impl ComparedRun {
             *self = compared_run;
         }
     }
-}
-
-/// The move that has made a branch. Its first command may be only a side effect, such as a message that a new partition
-/// drops.
-pub(crate) fn forking_command(session: &Session, id: u32) -> Option<Command> {
-    let first_command = session.fork_of(id)?.command;
-    let series = Series::first_of(session.commands_since_fork(id));
-    Some(
-        series.filter(|series| series.commands[0].command == first_command).map_or(first_command, Series::main_command),
-    )
 }

@@ -56,6 +56,8 @@ pub enum Effect {
     Begin(Box<Run>),
     /// Repeats the run with an option the other way round.
     ToggleOption(RunOption),
+    /// Leaves a run that has been repeated with other options.
+    ReturnToOriginal,
     /// Previews one step of a [`Walkthrough`], a presentation made of moments of runs. If the user's own run passes
     /// through that moment, it is shown there.
     ShowWalkthroughStep(Box<Step>),

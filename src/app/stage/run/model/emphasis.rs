@@ -10,6 +10,7 @@ use crate::app::stage::cluster::model::actions::Selected;
 use crate::app::stage::cluster::view::arrows::labels::Attention;
 use crate::app::stage::cluster::view::lesson_notes::add_lesson_notes;
 use crate::app::stage::cluster::view::scene::Scene;
+use crate::app::stage::playback::model::player::LastPress;
 use crate::lesson::beat::Beat;
 use crate::lesson::{Course, Stage};
 use crate::raft::ReplicaId;
@@ -73,8 +74,11 @@ impl<'a> RunContext<'a> {
 
     /// Whether one press has just delivered several messages. The last of them is no more important than the others.
     pub(crate) fn is_after_round(&self) -> bool {
-        let position = self.session.map(Session::position);
-        !self.playback.is_single() && (self.playback.is_after_wave || position == self.toolbar.contest_position)
+        match self.playback.last_press {
+            LastPress::OneEvent => false,
+            LastPress::Contest(position) if self.session.map(Session::position) == Some(position) => true,
+            _ => self.playback.is_after_wave,
+        }
     }
 
     /// Whether the run has stopped at the end of a move. A single delivery is an event, as if *Step* had made it.

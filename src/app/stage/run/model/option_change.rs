@@ -3,8 +3,7 @@
 
 use super::compared_link::{linked_run, run_value};
 use crate::app::common::view::options::differing_options;
-use crate::app::stage::saved_runs::model::current::RunsMsg;
-use crate::moves::{Difference, Peculiarity, Rerun, Row, failed_request};
+use crate::moves::{Deviation, Difference, Emphasis, Rerun};
 use crate::raft::ReplicaId;
 use crate::scenario::{InputError, Run};
 use crate::session::Session;
@@ -12,39 +11,13 @@ use crate::session::Session;
 /// How far a new run is simulated in advance, so that the page stays responsive.
 const EVENTS_MAX: u64 = 200_000;
 
-/// What the other options change in the whole run.
-#[derive(Clone, Copy, Debug)]
-pub enum Outcome {
-    /// The move at which the runs part, or else the first result that differs. If none does, it is the first move that
-    /// is made in another way.
-    Differs(Difference),
-    /// The results are the same, but only one run has rounds of pre-votes.
-    SameAfterPreVotes,
-    Same,
-}
-
-impl Outcome {
-    fn of(runs: [&Session; 2], rerun: &Rerun) -> Self {
-        let (rows, deviations) = (rerun.compare(runs), rerun.deviations());
-        if let Some(&parting) = deviations.iter().find(|deviation| deviation.is_parting()) {
-            return Self::Differs(Difference::Deviation(parting));
-        }
-        let Some(index) = rows.iter().position(Row::differs) else {
-            return match (deviations.first(), Peculiarity::between(runs)) {
-                (Some(&deviation), _) => Self::Differs(Difference::Deviation(deviation)),
-                (_, Some((_, Peculiarity::PreVoteRounds))) => Self::SameAfterPreVotes,
-                _ => Self::Same,
-            };
-        };
-        let failure = failed_request(runs[0], rows[index], deviations);
-        Self::Differs(failure.map_or_else(|| Difference::of_result(runs[1], &rows, index), Difference::Deviation))
-    }
-}
-
 #[derive(Clone, Debug)]
 pub struct OptionChange {
     pub rerun: Rerun,
-    pub outcome: Outcome,
+    /// What the other options change in the whole run. `None` if the results are the same.
+    pub difference: Option<Difference>,
+    /// The move at which the runs part, if they do.
+    pub parting: Option<Deviation>,
     /// The leader because of which a move has named other nodes, if one has.
     pub renumbering_leader: Option<ReplicaId>,
     /// The time in the new run at which the original ends. `None` if the original is too long to be repeated whole.
@@ -67,10 +40,11 @@ impl OptionChange {
         }
         let (end_position, end_us) = (finished_original.position(), finished_original.playhead_us());
         let is_whole = rerun.follow(&mut session, end_position, end_us, &mut { EVENTS_MAX }).is_some();
-        let outcome = match rerun.deviations().first() {
-            _ if is_whole => Outcome::of([&finished_original, &session], &rerun),
-            Some(&deviation) => Outcome::Differs(Difference::Deviation(deviation)),
-            None => Outcome::Same,
+        let (runs, parting) = ([&finished_original, &session], rerun.parting(&finished_original));
+        let difference = if is_whole {
+            rerun.difference(runs, &rerun.compare(runs), Emphasis::Result)
+        } else {
+            rerun.deviations().first().copied().filter(|first| !first.is_parting()).map(Difference::Deviation)
         };
         let end_us = is_whole.then(|| session.playhead_us());
         rerun.follow(&mut session, position, at_us, &mut { EVENTS_MAX });
@@ -79,12 +53,13 @@ impl OptionChange {
         run.plans = rerun.remaining_commands().filter(|plan| plan.command.suits_any_run()).collect();
         let url_parameter = run_value(finished_original.run());
         let renumbering_leader = rerun.renumbering_leader(&finished_original);
-        Ok((Self { rerun, outcome, renumbering_leader, end_us, url_parameter, is_linked: false }, run))
+        Ok((Self { rerun, difference, parting, renumbering_leader, end_us, url_parameter, is_linked: false }, run))
     }
 
-    /// What *Back to the original run* does.
-    pub fn way_back(&self) -> RunsMsg {
-        if self.is_linked { RunsMsg::OpenText(self.rerun.original().run().to_link()) } else { RunsMsg::Back }
+    /// Whether a saved run is the original, at whichever moment.
+    pub fn has_original(&self, saved_run: &Run) -> bool {
+        let value_of = |run: Run| run_value(run.rewound());
+        value_of(saved_run.clone()).is_some_and(|value| Some(value) == value_of(self.rerun.original().run()))
     }
 }
 

@@ -48,7 +48,7 @@ impl RunContext<'_> {
     }
 
     /// Where the open task is solved, if waiting is enough for that.
-    fn solving_position(&self) -> Option<u64> {
+    pub(super) fn solving_position(&self) -> Option<u64> {
         let (course, session) = self.lesson_player.course().zip(self.session)?;
         let Some(attempt) = course.attempt() else {
             let is_solved = |run: &Session| course.task().iter().all(|&goal| run.holds(goal, course.begins()));

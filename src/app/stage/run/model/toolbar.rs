@@ -56,8 +56,6 @@ pub struct Toolbar {
     pub(super) refusal: Option<String>,
     /// If the run has just been repeated with another option: its original, and how it differs.
     pub(crate) option_change: Option<Rc<OptionChange>>,
-    /// The position at which the setup of a contested election has ended.
-    pub(crate) contest_position: Option<u64>,
 }
 
 impl Toolbar {
@@ -73,10 +71,6 @@ impl Toolbar {
 
     /// Ends the choice of a target, and removes a refusal.
     pub(crate) fn cancel(&mut self) {
-        *self = Self {
-            option_change: self.option_change.take(),
-            contest_position: self.contest_position,
-            ..Self::default()
-        };
+        *self = Self { option_change: self.option_change.take(), ..Self::default() };
     }
 }

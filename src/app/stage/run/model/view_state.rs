@@ -9,7 +9,7 @@ use crate::app::stage::cluster::model::actions::Selected;
 use crate::raft::{ReplicaId, Traffic};
 use crate::report::flights::message_of;
 use crate::sim::EventName;
-use crate::text::GlossaryTerm;
+use crate::text::{GlossaryTerm, Sentence};
 
 /// What is open besides the run: a panel in the sidebar, such as *Share*, or a whole screen, such as *Help*.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -115,6 +115,8 @@ pub struct ViewState {
     pub counts_from_us: u64,
     /// The word from the glossary whose definition is shown.
     pub explained: Option<GlossaryTerm>,
+    /// The headline under which that definition has opened. It ends with that headline, or with the next press.
+    pub(crate) explained_headline: Option<Sentence>,
     /// Whether the open panel explains why no leader can be elected.
     pub asks_why: bool,
     /// The timer or task in the inspector, which [`Selected`] cannot name.

@@ -122,8 +122,20 @@ pub fn mail_starts(bytes: &[u8]) -> impl Iterator<Item = (usize, usize)> {
     })
 }
 
-/// The text after the last part of a multipart mail.
+/// The end of a mail, in which other text may have been pasted that the parser does not return. That is what follows
+/// the last part of a multipart mail. Nothing marks the end of a single part in Base64, so it is that whole part.
 pub fn epilogue(mail: &[u8]) -> &[u8] {
-    let end = closing_line(header_block(mail)).and_then(|line| memchr::memmem::rfind(mail, line.as_bytes()));
-    &mail[end.unwrap_or(mail.len())..]
+    let headers = header_block(mail);
+    let start = match closing_line(headers) {
+        Some(line) => memchr::memmem::rfind(mail, line.as_bytes()),
+        None => is_base64(headers).then_some(headers.len()),
+    };
+    &mail[start.unwrap_or(mail.len())..]
+}
+
+fn is_base64(headers: &[u8]) -> bool {
+    MessageParser::new().parse_headers(headers).is_some_and(|message| {
+        let encoding = message.root_part().content_transfer_encoding().unwrap_or_default();
+        encoding.to_ascii_lowercase().starts_with("base64")
+    })
 }

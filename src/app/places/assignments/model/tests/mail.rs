@@ -2,7 +2,7 @@
 
 use super::super::collection::{NO_RESULT, UNDECODED};
 use super::super::mail::read;
-use super::super::submission::Submission;
+use super::super::submission::{Submission, student_id_in};
 use super::{assignment, solved};
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
@@ -195,4 +195,18 @@ fn sources_can_be_pasted_before_and_after_one_with_a_separator() {
     let source = |id| mail(id, &encoded("text/plain", result(id)));
     assert_eq!(ids(in_mailbox(&source("a")) + &source("b")), ["a", "b"]);
     assert_eq!(ids(source("a") + &in_mailbox(&source("b"))), ["a", "b"]);
+}
+
+#[test]
+fn a_cut_result_after_a_mail_in_base64_is_listed_as_damaged() {
+    let cut_result = result("bob").split_at(result("bob").len() - 12).0.to_owned();
+    for gap in ["", "\n"] {
+        let found = read(format!("{}{gap}{cut_result}", mail("ann", &encoded("text/plain", result("ann")))).as_bytes());
+        let student_of = |(_, _, symbols): &(_, _, String)| student_id_in(symbols).map(|id| id.text().to_owned());
+        assert_eq!(Vec::from_iter(found.iter().map(student_of)), [Some("ann".into()), Some("bob".into())]);
+        assert_eq!(
+            Vec::from_iter(found.iter().map(|(_, _, symbols)| Submission::decode(symbols).is_ok())),
+            [true, false]
+        );
+    }
 }

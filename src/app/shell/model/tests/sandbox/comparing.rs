@@ -37,7 +37,7 @@ impl Sandbox {
     }
 
     pub(super) fn has_parted(&self) -> bool {
-        self.differences().starts_with("The runs part at")
+        self.differences().contains("The runs part at")
     }
 
     pub(super) fn rows(&self) -> Vec<Row> {
@@ -88,14 +88,10 @@ fn check_cell(session: &Session, subject: Subject, cell: Cell, case: &str) {
     let has_command =
         |is_wanted: &dyn Fn(Command) -> bool| session.past_commands().iter().any(|it| is_wanted(it.command));
     let is_true = match (subject, cell) {
-        (Subject::Leader(number), Cell::Won { node, trigger }) => {
-            winners(session).get(number) == Some(&node)
-                && (trigger != Trigger::Forced || has_command(&|it| is_forced_timeout(it) && it.place() == node))
+        (Subject::Leader(_), Cell::Won { node, trigger }) => {
+            trigger != Trigger::Forced || has_command(&|it| is_forced_timeout(it) && it.place() == node)
         }
-        (Subject::Leader(number), Cell::Vacated(node)) => {
-            winners(session).len() == number && winners(session).last() == Some(&node) && !leaders(session).contains(&node)
-        }
-        (Subject::Leader(number), _) => winners(session).len() <= number,
+        (Subject::Leader(_), Cell::Vacated(node)) => winners(session).last() == Some(&node) && !leaders(session).contains(&node),
         (Subject::Write { value, .. }, _) => {
             let count_in = |session: &Session| committed_values(session).into_iter().filter(|&it| it == value).count();
             let is_made = has_command(&|command| {
@@ -142,6 +138,17 @@ fn check_all_reruns(sandbox: &mut Sandbox, case: &str) {
     let (rows, runs) = (sandbox.rows(), [&original, sandbox.compared()]);
     for row in &rows {
         runs.into_iter().zip(row.cells).for_each(|(session, cell)| check_cell(session, row.subject, cell, case));
+    }
+    for (side, session) in runs.into_iter().enumerate() {
+        let mut listed_winners = Vec::new();
+        for row in &rows {
+            match row.cells[side] {
+                Cell::Won { node, .. } => listed_winners.push(node),
+                Cell::Kept(node) => assert!(listed_winners.contains(&node), "{case}: {rows:?}"),
+                _ => {}
+            }
+        }
+        assert_eq!(listed_winners, winners(session), "{case}");
     }
     let is_told = rows.iter().any(Row::differs) || sandbox.has_parted();
     assert!(has_same_results(runs[0], runs[1]) || is_told, "{case}: {rows:?}");
@@ -253,7 +260,7 @@ fn a_long_table_folds_all_rows_but_those_that_differ_and_the_latest() {
     let mut sandbox = Sandbox::elected(Family::Classic);
     sandbox.click("Write, Deliver all, Force timeout, 4, Deliver all, Write, Deliver all, Write, Deliver all");
     sandbox.compare(ComparisonTarget::Protocol);
-    assert_eq!(sandbox.table(), ["* Next leader: node 4, forced | not yet", "x = 3: committed | committed"]);
+    assert_eq!(sandbox.table(), ["* Next leader: node 4, forced | none; node 1 stays", "x = 3: committed | committed"]);
     assert_eq!(sandbox.visit.page.source().differences().table.unwrap().rows.len(), 5);
 }
 
@@ -472,14 +479,16 @@ fn pre_votes_are_not_blamed_for_another_winner() {
 }
 
 #[test]
-fn after_a_reload_the_way_back_opens_the_saved_original() {
-    let mut sandbox = Sandbox::committed(Family::Classic);
-    sandbox.click("Crash, 3");
-    let original_id = sandbox.visit.page.runs.id().unwrap().to_owned();
-    sandbox.toggle(RunOption::PreVote);
-    let mut tab = BrowserTab::with(sandbox.visit.browser.copy(), &sandbox.sharing().route.to_url(""));
-    tab.reload();
-    let way_back = tab.page().toolbar.option_change.as_ref().unwrap().way_back();
-    tab.send(Effect::Runs(way_back));
-    assert_eq!(tab.page().runs.id(), Some(original_id.as_str()));
+fn after_a_reload_both_ways_back_open_the_saved_original() {
+    for way_back in [Effect::ReturnToOriginal, Effect::ToggleOption(RunOption::PreVote)] {
+        let mut sandbox = Sandbox::committed(Family::Classic);
+        sandbox.click("Crash, 3, Back, Crash, 4, Back");
+        let original_id = sandbox.visit.page.runs.id().unwrap().to_owned();
+        sandbox.toggle(RunOption::PreVote);
+        let mut tab = BrowserTab::with(sandbox.visit.browser.copy(), &sandbox.sharing().route.to_url(""));
+        tab.reload();
+        tab.send(way_back);
+        assert_eq!(tab.page().runs.id(), Some(original_id.as_str()));
+        assert_eq!(tab.page().session().unwrap().branches().len(), 2);
+    }
 }

@@ -17,12 +17,13 @@ use crate::text::Notice;
 /// The running nodes that can exchange messages with a node, which is among them unless it is down or paused.
 fn within_reach(sim: &Sim, node: ReplicaId) -> Vec<ReplicaId> {
     let is_running = |id| sim.replica(id).is_some() && !sim.is_paused(id);
-    let is_linked = |id| id == node || !sim.is_blocked(node, id) && !sim.is_blocked(id, node);
+    let is_open = |from, to| !sim.is_blocked(from, to) && sim.link(from, to).loss_ppm < 1_000_000;
+    let is_linked = |id| id == node || is_open(node, id) && is_open(id, node);
     sim.ids().filter(|&id| is_running(node) && is_running(id) && is_linked(id)).collect()
 }
 
 /// The leader that could commit a write now.
-fn working_leader(sim: &Sim) -> Option<ReplicaId> {
+pub(super) fn working_leader(sim: &Sim) -> Option<ReplicaId> {
     let term = |id| sim.status(id).unwrap().epoch;
     let leaders = sim.ids().filter(|&id| sim.replica(id).is_some() && sim.status(id).unwrap().role == RoleKind::Leader);
     let has_majority = |&leader: &ReplicaId| {
@@ -52,7 +53,7 @@ fn partition(nodes: &[ReplicaId]) -> Command {
     Command::Partition { groups }
 }
 
-const fn crash(replica: ReplicaId) -> Command {
+pub(super) const fn crash(replica: ReplicaId) -> Command {
     Command::Crash { replica, keep_unflushed: false }
 }
 
@@ -62,7 +63,7 @@ impl Sandbox {
     }
 
     /// Replaces a missing leader by hand or by the timers, if that is possible.
-    fn elect(&mut self, random: &mut Random) {
+    pub(super) fn elect(&mut self, random: &mut Random) {
         let nodes = Vec::from_iter(self.sim().ids().filter(|&id| within_reach(self.sim(), id).len() >= 3));
         if working_leader(self.sim()).is_none() && !nodes.is_empty() && random.pick(&[false, true]) {
             self.click(&format!("Force timeout, {}, Cancel, Deliver all", random.pick(&nodes)));
@@ -75,7 +76,7 @@ impl Sandbox {
         }
     }
 
-    fn repair(&mut self, random: &mut Random) {
+    pub(super) fn repair(&mut self, random: &mut Random) {
         let sim = self.sim();
         let restarts = sim.ids().filter(|&id| sim.replica(id).is_none());
         let mut repairs = Vec::from_iter(restarts.map(|replica| Command::Restart { replica, is_wiped: false }));
@@ -212,12 +213,13 @@ fn no_result_after_the_runs_have_parted_is_marked() {
     sandbox.click("Crash, 4, Force timeout, 2, Deliver all");
     assert_eq!(
         sandbox.differences(),
-        "The runs part at “Node 4 crashed”, and later results are not compared. In KRaft, the leader was node 1, which had \
+        "In KRaft, the voters refuse node 4’s pre-vote because they still follow their leader. \
+         The runs part at “Node 4 crashed”, and later results are not compared. In KRaft, the leader was node 1, which had \
          other faults than the other run’s leader."
     );
     assert_eq!(
         sandbox.table()[1..],
-        ["* Next leader: node 4, forced | not yet", "Leader no. 3: node 2, forced | not yet"]
+        ["* Next leader: node 4, forced | none; node 1 stays", "Leader no. 3: node 2, forced | none; node 1 stays"]
     );
     sandbox.go_to(position);
     assert!(!sandbox.has_parted());

@@ -11,6 +11,7 @@ mod givens;
 mod kraft_election;
 mod lasting_obstacles;
 mod late_messages;
+mod later_moves;
 mod lone_nodes;
 mod next_leader;
 mod no_op;

@@ -80,3 +80,23 @@ fn the_manual_gives_the_scenario_of_a_new_sandbox() {
     let (scenario, _) = section.split_once("```json").unwrap().1.split_once("```").unwrap();
     assert_eq!(&Run::from_json(scenario).unwrap(), Sandbox::new(Family::Classic).session().base());
 }
+
+#[test]
+fn only_a_new_scenario_gets_the_no_op_on_demand() {
+    let has_it =
+        |fields: &str| Run::from_json(&format!(r#"{{"format": 1, {fields}}}"#)).unwrap().protocol.has_no_op_on_demand();
+    assert!(has_it(r#""protocol": {"classic": {}}"#));
+    assert!(!has_it(r#""protocol": {"classic": {"rules": {"no_op_on_demand": false}}}"#));
+    assert!(!has_it(r#""protocol": {"classic": {}}, "behaviour": 3"#));
+    assert!(!has_it(r#""protocol": {"classic": {}}, "view": {"position": "5"}"#));
+}
+
+#[test]
+fn a_new_leader_answers_a_read_in_a_new_scenario() {
+    let run = Run::from_json(r#"{"format": 1, "replicas": 3, "protocol": {"classic": {}}}"#).unwrap();
+    let mut sandbox = Sandbox::linked(&run);
+    sandbox.click("Force timeout, 1, Deliver all, Write, Deliver all, Crash, 1, Force timeout, 2, Deliver all");
+    sandbox.click("Read, Deliver all");
+    let response = sandbox.sim().reads().last().unwrap().response;
+    assert!(matches!(response, Some(ClientResponse::Done { value: Some(1), .. })), "{response:?}");
+}

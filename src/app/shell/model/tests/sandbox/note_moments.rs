@@ -1,12 +1,12 @@
 //! A note belongs to the moment and the branch at which it was written.
 
 use super::Sandbox;
+use crate::app::panels::branches::model::origin;
 use crate::app::panels::share::model::run_files::RunFile;
 use crate::app::panels::share::model::targets::{Sharing, TARGET_FIELD};
 use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::model::slide::Slide;
 use crate::app::stage::run::model::branch_message::BranchMsg;
-use crate::app::stage::run::model::comparison::forking_command;
 use crate::app::stage::run::model::effect::{Effect, NoteEdit};
 use crate::app::stage::run::model::lesson_player::LessonMsg;
 use crate::app::stage::run::model::view_state::Overlay;
@@ -116,5 +116,5 @@ fn a_branch_is_described_by_its_move_and_not_by_the_messages_that_this_drops() {
     sandbox.click("Partition, 1, Split");
     let (session, branch) = (sandbox.session(), sandbox.session().branch());
     assert!(matches!(session.fork_of(branch).unwrap().command, Command::Drop { .. }));
-    assert!(matches!(forking_command(session, branch), Some(Command::Partition { .. })));
+    assert!(origin(session, &session.branches()[1]).unwrap().contains("cut off"));
 }

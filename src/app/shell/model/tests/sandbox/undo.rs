@@ -1,6 +1,9 @@
 //! *Undo* reverts only a change that is visible at the current position.
 
 use super::*;
+use crate::app::panels::branches::model::origin;
+use crate::app::panels::why::model::WhyMsg;
+use crate::app::stage::run::model::view_state::ViewMsg;
 use crate::app::stage::saved_runs::model::current::RunsMsg;
 use crate::session::{ActError, BRANCHES_MAX, Condition, Edit, Jump};
 use crate::sim::Command;
@@ -146,4 +149,61 @@ fn undo_brings_back_no_branch_beyond_the_limit() {
     session.switch(0);
     sandbox.click("Undo");
     assert_eq!(sandbox.visit.page.notice, Some(Notice::Cannot(ActError::TooManyBranches)));
+}
+
+#[test]
+fn after_undo_the_protocol_view_describes_the_last_event() {
+    let mut sandbox = Sandbox::new(Family::Classic);
+    sandbox.visit.send(Effect::View(ViewMsg::ToggleProtocolView));
+    sandbox.click("Force timeout, 1");
+    let narration = sandbox.visit.page.source().narration();
+    sandbox.click("Crash, 3, Undo");
+    assert_eq!(sandbox.visit.page.source().narration(), narration);
+}
+
+#[test]
+fn back_finds_the_last_result_however_long_the_run_has_been_quiet() {
+    let position_after_back = |event_count| {
+        let mut sandbox = Sandbox::committed(Family::Classic);
+        sandbox.visit.step(event_count);
+        sandbox.click("Crash, 3, Back");
+        sandbox.session().position()
+    };
+    assert!(position_after_back(100) > 0);
+    assert_eq!(position_after_back(2_000), position_after_back(100));
+}
+
+#[test]
+fn a_branch_is_described_by_the_users_move() {
+    let mut sandbox = Sandbox::committed(Family::Classic);
+    sandbox.click("Back");
+    let position = sandbox.session().position();
+    sandbox.click("Add node");
+    let text = origin(sandbox.session(), &sandbox.session().branches()[1]).unwrap();
+    assert!(
+        text.contains(&format!("after event {position} ")) && text.contains("Node 6") && !text.contains("restart"),
+        "{text}"
+    );
+}
+
+#[test]
+fn a_replay_without_the_cause_ends_on_the_write_that_was_asked_about() {
+    let mut sandbox = Sandbox::committed(Family::Classic);
+    sandbox
+        .click("Partition, 1, Split, Write, Deliver all, Force timeout, 2, Deliver all, Write, 2, Deliver all, Heal");
+    while !sandbox.headline().contains("x = 2") || sandbox.values(1).contains(&2) {
+        sandbox.click("Step");
+    }
+    sandbox.visit.send(PageMsg::Why(WhyMsg::Open));
+    while sandbox.visit.page.is_testing_causes() {
+        sandbox.visit.send(PageMsg::Why(WhyMsg::Continue));
+    }
+    sandbox.visit.send(PageMsg::Why(WhyMsg::Replay(0)));
+    sandbox.watch();
+    let session = sandbox.session();
+    let committed_count = |position| session.after_step(position).unwrap().committed_log().end_offset();
+    assert_eq!([session.position() - 1, session.position()].map(committed_count), [1, 3], "x = 2 is entry 2");
+    assert!(session.has_future());
+    let text = origin(sandbox.session(), &sandbox.session().branches()[1]).unwrap();
+    assert!(!text.contains("with “"), "{text}");
 }

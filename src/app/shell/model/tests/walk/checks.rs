@@ -20,6 +20,7 @@ use crate::app::stage::saved_runs::model::current::RunsMsg;
 use crate::document::input;
 use crate::scenario::Run;
 use crate::session::{NoteAnchor, Session};
+use std::cell::Cell;
 use std::fmt::Debug;
 
 pub struct Step<'a> {
@@ -66,7 +67,13 @@ pub const CHECKS: &[Check] = named![
     nothing_of_a_log_leaves_the_tab,
 ];
 
+thread_local! {
+    /// Whether the running check has required anything. One that returns before that did not apply.
+    pub static HAS_APPLIED: Cell<bool> = const { Cell::new(false) };
+}
+
 pub fn require(holds: bool, detail: impl FnOnce() -> String) -> Verdict {
+    HAS_APPLIED.set(true);
     holds.ok_or_else(detail)
 }
 
@@ -200,9 +207,17 @@ fn undoing_a_move_gives_the_picture_before_it(step: &Step<'_>) -> Verdict {
 fn the_first_download_has_every_branch(step: &Step<'_>) -> Verdict {
     let Some(session) = step.session() else { return Ok(()) };
     let texts = RunFile::offered(session)[0].texts(session);
-    let downloaded = Work::of_branches(&input::branches(&texts[0]).map_err(|error| format!("{error:?}"))?);
-    let moves_of = |work: &Work| Vec::from_iter(work.branches.values().map(|branch| branch.moves.clone()));
-    require_equal(&moves_of(&Work::of(session)), &moves_of(&downloaded))
+    let branches = input::branches(&texts[0]).map_err(|error| format!("{error:?}"))?;
+    let (work, downloaded) = (Work::of(session), Work::of_branches(&branches));
+    if RunFile::offered(session)[0] == RunFile::AllBranches {
+        return require_equal(&work, &downloaded);
+    }
+    // A scenario has the note as its chapter, and its only branch has no number.
+    if let Some(chapter) = session.note_chapter().filter(|_| session.at_note().is_some()) {
+        require_equal(&vec![chapter], &branches[0].run.chapters)?;
+    }
+    let outline = |work: Work| (work.settings, Vec::from_iter(work.branches.into_values()));
+    require_equal(&outline(work), &outline(downloaded))
 }
 
 fn a_run_is_saved_or_leaving_asks(step: &Step<'_>) -> Verdict {
@@ -212,10 +227,17 @@ fn a_run_is_saved_or_leaving_asks(step: &Step<'_>) -> Verdict {
     let is_edited = step.keeps_run() && step.before.work != after.work && !matches!(step.press, Press::Watch(_));
     let must_be_saved = is_edited || step.visitor.is_undisturbed && !matches!(step.press, Press::Watch(_));
     let is_saved = after.saved_runs.values().any(|saved| saved == work);
-    require(is_saved || after.asks_before_leaving || !must_be_saved, || format!("{work:?}"))
+    if !must_be_saved {
+        return Ok(());
+    }
+    require(is_saved || after.asks_before_leaving, || format!("{work:?}"))
 }
 
 fn unsaved_runs_stay_in_the_tab(step: &Step<'_>) -> Verdict {
+    // Deleting a saved run also discards the edits that the storage has refused for it.
+    if matches!(step.press.message(), Some(AppMsg::Lessons(ListMsg::SavedRuns(RunsMsg::DeleteSaved(_))))) {
+        return Ok(());
+    }
     let is_being_edited = |work: &Work| step.keeps_run() && step.before.work.as_ref() == Some(work);
     for work in step.visitor.tab.unsaved_work.iter().filter(|work| !is_being_edited(work)) {
         let is_in_tab = step.visitor.page().runs.unsaved().any(|session| Work::of(session) == *work);
@@ -229,7 +251,7 @@ fn unsaved_progress_makes_leaving_ask(step: &Step<'_>) -> Verdict {
     let prefixes = ["lesson.", "attempt.", "practice.", "assignment-answer.", "assignment-results.", "log-patterns."];
     let refused_keys = step.tab().storage.refused_keys();
     let unsaved_key = refused_keys.iter().find(|key| prefixes.iter().any(|prefix| key.starts_with(prefix)));
-    require(unsaved_key.is_none() || step.after.asks_before_leaving, || format!("{unsaved_key:?}"))
+    unsaved_key.map_or(Ok(()), |key| require(step.after.asks_before_leaving, || key.clone()))
 }
 
 fn a_reload_gives_back_the_run(step: &Step<'_>) -> Verdict {
@@ -293,12 +315,15 @@ fn returning_stores_no_copy(step: &Step<'_>) -> Verdict {
 }
 
 fn a_button_has_an_effect_or_gives_a_reason(step: &Step<'_>) -> Verdict {
+    if !step.group.has_buttons {
+        return Ok(());
+    }
     let Step { before, after, .. } = step;
     let has_effect = !step.keeps_run()
         || (&before.work, &before.picture, &before.appearance) != (&after.work, &after.picture, &after.appearance);
     let page = step.visitor.page();
     let gives_reason = page.notice.is_some() || page.context().toolbar_hint().is_some();
-    require(!step.group.has_buttons || has_effect || gives_reason, || "nothing has changed".into())
+    require(has_effect || gives_reason, || "nothing has changed".into())
 }
 
 fn run_in(url: &str) -> Option<Run> {
@@ -390,7 +415,7 @@ fn the_original_run_can_be_opened(step: &Step<'_>) -> Verdict {
     let change = page.toolbar.option_change.as_ref().filter(|_| step.after.comparison == Some(Comparison::Original));
     let Some(change) = change else { return Ok(()) };
     let mut copy = Visit { page: page.clone(), browser: step.tab().storage.copy() };
-    copy.send(Effect::Runs(change.way_back()));
+    copy.send(Effect::ReturnToOriginal);
     let outline = |session: &Session| (session.base().protocol.clone(), session.commands().to_vec());
     require_equal(&outline(change.rerun.original()), &outline(copy.session()))
 }
@@ -404,6 +429,9 @@ fn no_run_reaches_the_host(step: &Step<'_>) -> Verdict {
 }
 
 fn nothing_of_a_log_leaves_the_tab(step: &Step<'_>) -> Verdict {
+    if !step.visitor.has_seen_log && step.visitor.page().imported_logs.is_none() {
+        return Ok(());
+    }
     let slide = step.session().and_then(|_| Slide::of(step.visitor.page()));
     let picture = slide.map(|slide| format!("{:?} {:?} {:?}", slide.text, slide.scene, slide.table));
     let run = step.session().map(Session::run);

@@ -73,6 +73,7 @@ kinds! {
         effect!(Effect::Runs(RunsMsg::Back)),
         effect!(Effect::OpenExample(_)),
         effect!(Effect::ToggleOption(_)),
+        effect!(Effect::ReturnToOriginal),
         effect!(Effect::GoToChapter(_) | Effect::GoToWalkthroughStep(_) | Effect::StartFollowUp),
         effect!(Effect::RestartElection),
         effect!(Effect::SkipBeats | Effect::PlayBeats),

@@ -9,6 +9,7 @@
 //! | `observation` | What the checks can see before and after a press |
 //! | `checks` | The promises |
 //! | `questions` | The promises about a shared question |
+//! | `words` | The promises about the text on screen |
 //!
 //! A failure prints its seed and a shortened list of presses. To keep it as a test, pass that list to [`assert_holds`].
 
@@ -18,18 +19,22 @@ mod observation;
 mod offers;
 mod questions;
 mod visitor;
+mod words;
 
 use super::tab::Random;
 use crate::seeds::{is_quick, seeds};
-use checks::{CHECKS, Step};
+use checks::{CHECKS, HAS_APPLIED, Step};
 use observation::Observation;
 use offers::{GROUPS, Group};
 use questions::QUESTION_CHECKS;
 use std::collections::{BTreeMap, BTreeSet};
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use visitor::{Press, Visitor};
+use words::WORD_CHECKS;
 
 const PRESSES_PER_WALK: usize = 50;
+/// How often each check must apply over all seeds. A check that hardly does has stopped testing its promise.
+const APPLICATIONS_MIN: usize = 10;
 
 /// A press, by the name of its [`Group`] and its [description](Press::description).
 type NamedPress = (&'static str, String);
@@ -44,12 +49,14 @@ struct Walk {
     visitor: Visitor,
     observation: Observation,
     presses: Vec<NamedPress>,
+    /// How often each check has applied.
+    applications: BTreeMap<&'static str, usize>,
 }
 
 impl Walk {
     fn new() -> Self {
         let visitor = Visitor::new();
-        Self { observation: visitor.observe(), visitor, presses: Vec::new() }
+        Self { observation: visitor.observe(), visitor, presses: Vec::new(), applications: BTreeMap::new() }
     }
 
     fn press(&mut self, group: &Group, press: &Press) -> Result<(), Failure> {
@@ -58,8 +65,10 @@ impl Walk {
             self.visitor.perform(press);
             let after = self.visitor.observe();
             let step = Step { press, group, before: &self.observation, after: &after, visitor: &self.visitor };
-            for (check, holds) in CHECKS.iter().chain(QUESTION_CHECKS) {
+            for (check, holds) in [CHECKS, QUESTION_CHECKS, WORD_CHECKS].concat() {
+                HAS_APPLIED.set(false);
                 holds(&step).map_err(|detail| Failure { check, detail })?;
+                *self.applications.entry(check).or_default() += usize::from(HAS_APPLIED.get());
             }
             self.visitor.remember(&after);
             self.observation = after;
@@ -130,9 +139,12 @@ fn assert_holds(presses: &[(&'static str, &str)]) {
 #[test]
 fn no_sequence_of_presses_breaks_a_promise() {
     let (mut reports, mut sent_kinds) = (BTreeMap::new(), BTreeSet::new());
+    let mut applications = BTreeMap::new();
     for seed in seeds(300) {
-        let mut walk = Walk::new();
-        let Err(failure) = walk.wander(seed, &mut sent_kinds) else { continue };
+        let mut walk = Walk { applications, ..Walk::new() };
+        let result = walk.wander(seed, &mut sent_kinds);
+        applications = walk.applications;
+        let Err(failure) = result else { continue };
         // One example for each check and group is enough, and shrinking takes time.
         let last_group = walk.presses.last().map(|&(group, _)| group);
         reports.entry((failure.check, last_group)).or_insert_with(|| {
@@ -141,8 +153,11 @@ fn no_sequence_of_presses_breaks_a_promise() {
             format!("Seed {seed} fails `{check}`: {detail}\n{}", lines.concat())
         });
     }
+    println!("How often each check has applied: {applications:#?}");
     assert!(reports.is_empty(), "\n{}", reports.into_values().collect::<Vec<_>>().join("\n"));
     if !is_quick() {
+        applications.retain(|_, count| *count < APPLICATIONS_MIN);
+        assert!(applications.is_empty(), "these checks have hardly applied: {applications:#?}");
         let unsent_kinds: Vec<_> = kinds::SENT.iter().filter(|kind| !sent_kinds.contains(**kind)).collect();
         assert!(unsent_kinds.is_empty(), "no walk has sent {unsent_kinds:#?}");
     }
@@ -178,4 +193,24 @@ fn a_reader_who_sees_the_run_as_one_node_gets_the_written_answer() {
         ("share", r#"EditNote(Text("Note for Classic 7?"))"#),
         ("share", r#"EditNote(Answer("The author knows.\nSo does <b>Raft</b>."))"#),
     ]);
+}
+
+#[test]
+fn a_download_keeps_the_name_of_the_only_branch() {
+    assert_holds(&[
+        ("other run", "SwitchProtocol(KRaft)"),
+        ("elect", "Playback(Until(Next(Election)))"),
+        ("watch", "Watch(12)"),
+        ("playback", "Playback(Step { is_event: false })"),
+        ("rewind", "Playback(GoToStep(126))"),
+        ("toolbar", "Toolbar(Use(Write))"),
+        ("open branches", "Toggle(Branches)"),
+        ("branches", r#"Branches(Name(1, "n1"))"#),
+        ("branches", "Branches(Remove(0))"),
+    ]);
+}
+
+#[test]
+fn going_back_at_the_start_changes_no_text() {
+    assert_holds(&[("view", "View(ToggleProtocolView)"), ("keys", "Key(Shortcut(Page(false)))")]);
 }

@@ -144,8 +144,14 @@ pub struct Observation {
     pub saved_id: Option<String>,
     pub saved_runs: BTreeMap<String, Work>,
     pub asks_before_leaving: bool,
+    pub headline: Option<String>,
+    pub has_definition: bool,
     /// Everything else by which the user can tell that a press has had an effect.
     pub appearance: String,
+}
+
+pub fn headline(page: &Page) -> Option<String> {
+    Some(page.source().narration()?.headline.plain(&[]))
 }
 
 fn appearance(tab: &BrowserTab) -> String {
@@ -183,6 +189,8 @@ impl Observation {
             saved_id: page.runs.id().filter(|id| saved_runs.contains_key(*id)).map(str::to_owned),
             saved_runs,
             asks_before_leaving: tab.app.has_unsaved_work(),
+            headline: headline(page),
+            has_definition: page.view_state.explained.is_some(),
             appearance: appearance(tab),
         }
     }

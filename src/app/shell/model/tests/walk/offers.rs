@@ -54,7 +54,7 @@ use crate::outcome::Outcome;
 use crate::raft::ReplicaId;
 use crate::scenario::{Chapter, Run};
 use crate::session::{Condition, Jump, Session};
-use crate::text::Notice;
+use crate::text::{GlossaryTerm, Notice};
 
 pub struct Group {
     pub name: &'static str,
@@ -112,7 +112,7 @@ pub const GROUPS: &[Group] = &[
     Group::new("why", 30, why).essential(),
     Group::new("settings", 30, settings_panels).essential(),
     Group::new("editors", 30, editors).essential(),
-    Group::new("view", 1, view),
+    Group::new("view", 2, view),
     Group::new("protocol view", 16, protocol_view).essential(),
     Group::new("other run", 2, other_run).of_buttons(),
     Group::new("compare", 1, compare).of_buttons(),
@@ -313,7 +313,7 @@ fn narration(visitor: &Visitor) -> Vec<Press> {
         run.can_return_to_question().then_some(Effect::BackToQuestion),
         run.is_for_reader().then_some(Effect::View(ViewMsg::OpenTools)),
         run.fresh_edit().map(|_| Effect::Branches(BranchMsg::Undo)),
-        page.toolbar.option_change.as_ref().filter(|change| !change.is_linked).map(|_| Effect::Runs(RunsMsg::Back)),
+        page.toolbar.option_change.as_ref().map(|_| Effect::ReturnToOriginal),
         notice_button,
     ];
     let why = (session.position() > 0 && !page.playback.is_active()).then_some(PageMsg::Why(WhyMsg::Open));
@@ -461,7 +461,8 @@ fn view(visitor: &Visitor) -> Vec<Press> {
     if sandbox_session(page).is_some() {
         let toggle = Effect::View(ViewMsg::ToggleProtocolView);
         let viewpoint = Effect::SetViewpoint(Some(Viewpoint::of(ReplicaId(0))));
-        messages.extend([toggle.clone(), toggle, viewpoint].map(PageMsg::Effect));
+        let definition = Effect::View(ViewMsg::Explain(GlossaryTerm::Vote));
+        messages.extend([toggle.clone(), toggle, viewpoint, definition.clone(), definition].map(PageMsg::Effect));
     } else if is_on_stage(page) && page.view_state.viewpoint.is_some() {
         messages = vec![Effect::SetViewpoint(None).into()];
     }

@@ -32,8 +32,12 @@ fn open_sharing(step: &Step<'_>) -> Option<Sharing> {
 
 fn a_reader_gets_the_answer_that_share_showed(step: &Step<'_>) -> Verdict {
     let Some(sharing) = open_sharing(step) else { return Ok(()) };
-    let Some(answers) = sharing.note.answers else { return Ok(()) };
+    let Some(answers) = sharing.note.answers.clone() else { return Ok(()) };
     let mut reader = BrowserTab::open(&sharing.route.to_url(""));
+    // A note that ends at its own moment has nothing to play.
+    if !sharing.note.is_question() && reader.page().context().question_ending_ahead().is_none() {
+        return Ok(());
+    }
     reader.send(Effect::Playback(PlaybackMsg::Pace(Pace::Fast)));
     reader.play(SEE_WHAT_HAPPENS);
     require_equal(&Some(answers.preview), &shown_answer(&reader))

@@ -93,6 +93,8 @@ pub struct Visitor {
     /// Whether the storage has worked so far, and only one tab has used it.
     pub is_undisturbed: bool,
     pub is_new: bool,
+    /// Whether the user has pasted or imported a log.
+    pub has_seen_log: bool,
 }
 
 impl Visitor {
@@ -110,6 +112,7 @@ impl Visitor {
             shown_at_unload: None,
             tab_switch_count: 0,
             is_new: true,
+            has_seen_log: false,
         }
     }
 
@@ -172,6 +175,7 @@ impl Visitor {
 
     /// Notes the state after a press.
     pub fn remember(&mut self, observation: &Observation) {
+        self.has_seen_log |= self.page().imported_logs.is_some() || !self.page().log_input.pasted_lines.is_empty();
         let Tab { browser_tab, entries, unsaved_work } = &mut self.tab;
         entries.resize(browser_tab.entry_count(), Entry::Other);
         entries[browser_tab.index] = match (&observation.shown, &observation.saved_id) {

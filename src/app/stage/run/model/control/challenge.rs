@@ -76,7 +76,7 @@ impl RunControl<'_> {
         if is_open || self.lesson_player.run_link != SOLUTION_LINK {
             // A setting is one of the protocol configurations that a challenge offers. The student's choice is kept
             // only while the challenge is open.
-            attempt.choose_setting(if is_open { attempt.setting_index } else { 0 });
+            attempt.restart_with(if is_open { attempt.setting_index } else { 0 });
             let Some(session) = (if is_open { attempt.start() } else { attempt.solution() }) else {
                 return *self.notice = Some(Notice::NoLesson);
             };
@@ -115,6 +115,29 @@ impl RunControl<'_> {
         if self.lesson_player.beat_index.take().is_some() {
             self.playback.stop();
         }
+    }
+
+    /// Takes a step in an open challenge, but none that uses up much of its time.
+    pub(super) fn step_in_challenge(&mut self, msg: PlaybackMsg) {
+        let Some((attempt, session)) = self.context().challenge_attempt().zip(self.runs.session()) else { return };
+        let (end_us, had_future) = (attempt.step_end_us(session), session.has_future());
+        let is_limited = end_us <= attempt.challenge.deadline_us();
+        let Some(session) = self.runs.session_mut() else { return };
+        *self.notice = self.playback.update(msg, session);
+        if is_limited && session.playhead_us() > end_us {
+            session.seek_time(end_us);
+            if !had_future {
+                session.forget_ahead();
+            }
+        }
+    }
+
+    /// Goes to the result of a winning move that is still playing, so that it counts although the student leaves.
+    pub(crate) fn settle_challenge(&mut self) -> bool {
+        let attempt = self.context().challenge_attempt().zip(self.runs.session());
+        let is_begun = attempt.is_some_and(|(attempt, session)| attempt.is_begun(session));
+        let position = if is_begun { self.context().solving_position() } else { None };
+        position.inspect(|&position| self.skip_to_result(position)).is_some()
     }
 
     /// Stops playback, unless the picture has yet to show the student's success.

@@ -19,6 +19,14 @@ impl RunControl<'_> {
     /// Handles *Play*, *Step*, *Back* and seeking. Moving past a lesson's open question reveals its answer.
     pub(crate) fn update_playback(&mut self, msg: PlaybackMsg, environment: &mut dyn PageEnvironment) {
         if msg == PlaybackMsg::PlayPause && !self.playback.is_active() {
+            // Before the student has acted, playing could only run out the clock of a challenge.
+            let attempt = self.context().challenge_attempt().zip(self.runs.session());
+            let awaits_action = attempt.is_some_and(|(attempt, session)| {
+                !attempt.is_begun(session) && session.playhead_us() >= attempt.challenge.start_us()
+            });
+            if awaits_action && self.lesson_player.unfinished_passage().is_none() {
+                return self.update_playback(PlaybackMsg::Step { is_event: false }, environment);
+            }
             return self.start_playing();
         }
         if matches!(msg, PlaybackMsg::Step { .. }) && self.position_relative_to_question().is_some_and(Ordering::is_ge)
@@ -40,7 +48,11 @@ impl RunControl<'_> {
             // The *Why?* panel stays open while the user steps to the events that it mentions.
             self.view_state.release_playback();
         }
-        if let Some(session) = self.runs.session_mut() {
+        let is_in_challenge =
+            self.context().challenge_attempt().is_some() && self.lesson_player.unfinished_passage().is_none();
+        if is_in_challenge && matches!(msg, PlaybackMsg::Step { .. }) {
+            self.step_in_challenge(msg);
+        } else if let Some(session) = self.runs.session_mut() {
             let previous_position = session.position();
             *self.notice = self.playback.update(msg, session);
             if session.position() != previous_position {

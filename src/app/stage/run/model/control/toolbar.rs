@@ -5,6 +5,7 @@ use super::RunControl;
 use crate::app::common::model::environment::PageEnvironment;
 use crate::app::stage::cluster::model::actions::{ClusterAction, Selected, commands, heal_all, read_at};
 use crate::app::stage::playback::model::bulk::{Bulk, Scope};
+use crate::app::stage::playback::model::player::LastPress;
 use crate::app::stage::run::model::addition;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::offer::Offer;
@@ -135,7 +136,9 @@ impl RunControl<'_> {
     ) {
         let Some(commands) = setup_commands else { return self.refuse(label!(refusal_id)) };
         self.perform_actions(commands, environment);
-        self.toolbar.contest_position = self.runs.session().map(Session::position);
+        if let Some(session) = self.runs.session() {
+            self.playback.last_press = LastPress::Contest(session.position());
+        }
     }
 
     /// Fires the election timers of all nodes that are not paused, to provoke a split vote.

@@ -190,12 +190,17 @@ pub fn export(id: &str, environment: &dyn PageEnvironment) -> Option<String> {
     Some(Entries::read(environment).get(id)?.run.as_ref().map_or_else(String::clone, EncodedRun::to_file))
 }
 
-/// The files that hold all of a session: one backup if it has several branches that fit in links, and otherwise one
+/// Whether a scenario file can hold all of a session. It has one branch, and no name for that.
+pub fn fits_scenario(session: &Session) -> bool {
+    matches!(&session.branches()[..], [branch] if branch.name.is_empty())
+}
+
+/// The files that hold all of a session: one backup if it needs that and its branches fit in links, and otherwise one
 /// scenario per branch.
 #[must_use]
 pub fn backup(session: &Session) -> Vec<String> {
     let encoded_run = EncodedRun::of(session);
-    if encoded_run.branch_count() > 1 && encoded_run.fits_in_links() {
+    if !fits_scenario(session) && encoded_run.fits_in_links() {
         return vec![encoded_run.to_file()];
     }
     let other_branches = session.branches().into_iter().filter_map(|branch| session.beside(branch.id));

@@ -33,6 +33,15 @@ fn a_prevented_election_shifts_no_later_row() {
     assert!(verdict.starts_with("With PreVote, node 1 remains the leader, and node 4 is not elected."), "{verdict}");
 }
 
+#[test]
+fn the_cause_of_a_prevented_election_outlasts_a_failover() {
+    let mut sandbox = Sandbox::elected(Family::Classic);
+    sandbox.click("Force timeout, 4, Deliver all, Crash, 4, Force timeout, 2, Deliver all, Write, Deliver all");
+    sandbox.compare(ComparisonTarget::Protocol);
+    let verdict = sandbox.differences();
+    assert!(verdict.starts_with("In KRaft, the voters refuse node 4’s pre-vote"), "{verdict}");
+}
+
 impl Sandbox {
     /// Sets how many of the messages from and to a node are lost.
     fn set_loss(&mut self, node: ReplicaId, loss_ppm: u32) {
@@ -84,17 +93,15 @@ fn later_moves_change_no_finished_row_and_no_verdict() {
                 );
             }
             assert!(verdict.is_none() || sandbox.verdict() == verdict, "seed {seed}: {verdict:?} {rows:?}");
-            // A leader that stays can still be replaced by the timers, unless a later election has a row.
-            let is_finished = |&(index, row): &(usize, &Row)| {
+            // Each episode begins with a move, so no timer can replace a leader that has stayed until then.
+            let has_leaders = [sandbox.sim(), sandbox.compared().sim()].iter().all(|sim| working_leader(sim).is_some());
+            let is_finished = |row: &&Row| {
                 row.cells.iter().all(|cell| match cell {
-                    Cell::Kept(_) => rows[index + 1..]
-                        .iter()
-                        .any(|later| matches!(later.cells, [Cell::Won { .. }, Cell::Won { .. }])),
+                    Cell::Kept(_) => has_leaders,
                     cell => matches!(cell, Cell::Won { .. } | Cell::Committed { .. } | Cell::Lost),
                 })
             };
-            finished_rows =
-                rows.iter().enumerate().filter(is_finished).map(|(_, row)| (row.subject, row.cells)).collect();
+            finished_rows = rows.iter().filter(is_finished).map(|row| (row.subject, row.cells)).collect();
             verdict = sandbox.verdict().filter(|difference| match *difference {
                 Difference::Result(Row { subject, cells, .. }) => {
                     let is_by_chance = matches!(

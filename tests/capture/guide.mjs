@@ -2,7 +2,7 @@
 
 import { mkdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { deflateSync } from "node:zlib";
+import { crc32, deflateSync } from "node:zlib";
 import { ask, button, chooseChange, elect, go, launch, load, menu, open, pass, serve, until } from "../e2e/browser.mjs";
 import { grade } from "../e2e/grading.mjs";
 import { clickerOf } from "../e2e/pointer.mjs";
@@ -16,7 +16,7 @@ const uint32 = (value) => [24, 16, 8, 0].map((shift) => value >>> shift & 255);
 /** @param {string} type @param {number[] | Buffer} data */
 function pngChunk(type, data) {
   const body = [...Buffer.from(type), ...data];
-  return Buffer.from([...uint32(data.length), ...body, ...uint32(load("pngjs/lib/crc.js").crc32(body))]);
+  return Buffer.from([...uint32(data.length), ...body, ...uint32(crc32(Buffer.from(body)))]);
 }
 
 /**

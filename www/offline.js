@@ -83,7 +83,8 @@ async function isOurs(name) {
  * @param {string} tabId The tab that is loading this version.
  */
 async function forgetOthers(tabId) {
-  // This waits until that tab has left its previous page.
+  // In Chrome, this waits until that tab has left its previous page. Other browsers may still list that page, and then
+  // keep the old version until a later visit.
   if (!await clients.get(tabId)) return;
   const tabs = (await clients.matchAll({ includeUncontrolled: true })).filter(({ url }) => url.startsWith(scope));
   const names = await caches.keys();

@@ -34,6 +34,52 @@ for (const [name, screen] of Object.entries(SCREENS)) {
   }
 }
 
+const SMALL_PHONES = [{ width: 375, height: 548 }, { width: 320, height: 480 }, { width: 568, height: 320 }];
+const PLACES_WITH_BAR = {
+  tour: "lesson=tour&chapter=3&beat=last",
+  story: "lesson=invent-raft&chapter=2&beat=last",
+  lesson: "lesson=log-repair&beat=last",
+  task: "lesson=who-leads&chapter=6",
+  election: "election",
+  sandbox: `view=simple${RIVAL_WRITES}`,
+  protocol: `view=protocol${RIVAL_WRITES}`,
+};
+
+/** Runs in the page. Finds what is wrong with the forward button, and with a sentence or a focused control above it. */
+function barFaults() {
+  const isUncovered = (element) => {
+    const { x, y, width, height } = element.getBoundingClientRect();
+    return y + height <= innerHeight && element.contains(document.elementFromPoint(x + width / 2, y + height / 2));
+  };
+  const faults = [];
+  const bar = document.querySelector(".page > footer");
+  if (!isUncovered(bar.querySelector(".forward") ?? bar.querySelector(".transport .play"))) faults.push("the forward button is out of view");
+  const startsAboveBar = (part) => part.checkVisibility() && part.getBoundingClientRect().top < bar.getBoundingClientRect().top - 1;
+  if ([...bar.querySelectorAll(".transport, .forward")].some(startsAboveBar)) faults.push("the buttons overflow the bar");
+  const beats = document.querySelector(".beats");
+  if (innerHeight > innerWidth && beats?.scrollHeight > beats?.clientHeight + 1) faults.push("the sentence is cut");
+  for (const control of document.querySelectorAll(".words .button")) {
+    control.focus();
+    if (control === document.activeElement && !isUncovered(control)) faults.push(`the focused control is hidden: ${control.textContent}`);
+  }
+  return faults;
+}
+
+for (const [lang, viewports] of [["en", SMALL_PHONES], ["zh", SMALL_PHONES.slice(0, 1)]]) {
+  test(`the bottom bar is in view on a small phone, and hides no focused control: ${lang}`, async (t) => {
+    const faults = [];
+    for (const [place, query] of Object.entries(PLACES_WITH_BAR)) {
+      for (const viewport of viewports) {
+        const page = await visit(t, `?lang=${lang}&${query}`, { viewport, hasTouch: true, reducedMotion: "reduce" });
+        await page.locator(".page > footer").waitFor();
+        faults.push(...(await page.evaluate(barFaults)).map((fault) => `${place} ${viewport.width}x${viewport.height}: ${fault}`));
+        await page.close();
+      }
+    }
+    assert.deepEqual(faults, []);
+  });
+}
+
 test("Share fits a laptop without scrolling, for a run and a lesson in both languages", async (t) => {
   for (const url of [RIVAL_WRITES, `?lang=zh${RIVAL_WRITES}`, "?lesson=log-repair", "?lang=zh&lesson=who-leads"]) {
     const page = await visit(t, url, DEVICES.laptop);

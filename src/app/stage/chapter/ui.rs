@@ -130,10 +130,12 @@ pub fn show_card(
         <section {class} tabindex="-1" aria-label={name}>
             if let Some((index, count)) = card.progress {
                 <@{if card.is_walkthrough || !has_heading { "h1" } else { "p" }} class="title" tabindex="-1">
-                    { card.lesson_number.map(|number| format!("{number}. ")) }
-                    { title.clone() }
-                    { (!title.is_empty()).then_some(" · ") }
-                    <span class="reference">{ label!("lessons-position", number = index + 1, count = count) }</span>
+                    <span>
+                        { card.lesson_number.map(|number| format!("{number}. ")) }
+                        { title.clone() }
+                        { (!title.is_empty()).then_some(" · ") }
+                        <span class="reference">{ label!("lessons-position", number = index + 1, count = count) }</span>
+                    </span>
                 </@>
                 if card.progress_segments.is_empty() {
                     <progress value={(index + 1).to_string()} max={count.to_string()} aria-hidden="true" />

@@ -9,7 +9,11 @@ use yew::prelude::*;
 pub fn test_lines(current_step: Option<TestStep>) -> Html {
     let step_item = |(step, lines): (TestStep, &'static str)| {
         let aria_current = (Some(step) == current_step).then_some("step");
-        html! { <li aria-current={aria_current}><code translate="no">{ lines }</code></li> }
+        html! {
+            <li aria-current={aria_current}>
+                <code translate="no">{ lines }</code>
+            </li>
+        }
     };
     html! {
         <figure class="executor-test">

@@ -40,12 +40,12 @@ impl Rerun {
         if fault.is_some() && roles.leader.is_some() {
             self.await_result(session, event_budget, |sim| acting_leader(sim).is_some());
         }
-        if let (Err(parting), Some(&fault)) = (self.correspondence.match_roles(session.sim(), roles), fault) {
-            return self.part(session, fault, parting);
-        }
         let leaders = [roles.leader, acting_leader(session.sim())];
         if !leaders.contains(&None) && can_change_leader(intended.original.series().main_command()) {
             self.divide(session, Divide { positions: [intended.original.start(), session.position()], leaders });
+        }
+        if let (Err(parting), Some(&fault)) = (self.correspondence.match_roles(session.sim(), roles), fault) {
+            self.part(session, fault, parting);
         }
     }
 

@@ -14,6 +14,8 @@ use crate::sim::{Command, LinkConditions};
 const REJOIN: &str = "Partition, 4, Split, Force timeout, 4, Force timeout, 4, Heal, Force timeout, 4, Deliver all";
 const TWO_FAILOVERS: &str =
     "Crash, 4, Force timeout, 2, Deliver all, Crash, 2, Force timeout, 3, Deliver all, Write, Deliver all";
+/// Stories with a fault after the runs have already parted.
+const PARTED_TWICE_SEEDS: [u64; 2] = [33, 57];
 
 #[test]
 fn a_prevented_election_shifts_no_later_row() {
@@ -76,7 +78,7 @@ impl Sandbox {
 #[test]
 fn later_moves_change_no_finished_row_and_no_verdict() {
     let (mut one_sided_count, mut verdict_count) = (0, 0);
-    for seed in seeds(300) {
+    for seed in seeds(300).chain(PARTED_TWICE_SEEDS) {
         let random = &mut Random::new(seed);
         let mut sandbox = Sandbox::linked(&Run::newcomer().under(random.pick(&Family::ALL)).at_start(seed));
         sandbox.elect(random);

@@ -17,6 +17,7 @@ mod text;
 use raftwerk_core::{
     cause, decision, experiment, explain, lesson, milestone, moves, outcome, practice, requests, setup,
 };
+use raftwerk_engine::order;
 
 #[cfg(doctest)]
 #[doc = include_str!("../docs/reference/executors.md")]

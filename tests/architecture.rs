@@ -12,7 +12,7 @@ use syn::visit::Visit;
 /// The modules of a crate, or else the module with this name.
 fn modules_named(name: &str) -> Vec<&str> {
     match name {
-        "engine" => vec!["executor", "raft", "sim"],
+        "engine" => vec!["order", "executor", "raft", "sim"],
         "core" => include_str!("../crates/core/src/lib.rs")
             .lines()
             .filter_map(|line| line.strip_circumfix("pub mod ", ';'))

@@ -1,6 +1,7 @@
 //! The JSON form in which a run is saved in the browser or in a backup file. Each branch, an alternative history of the
 //! run, is stored as a link.
 
+use crate::order::Order;
 use crate::scenario::link::{self, LinkError};
 use crate::scenario::{
     Code, InputError, POSITION_MAX, Run, command_from_wire, command_to_wire, read_json, v1, validate_command,
@@ -140,7 +141,7 @@ impl EncodedRun {
         let rewind_branches = |encoded_run: &Self| {
             let rewind = |branch: SavedBranch| SavedBranch { length: 0, run: branch.run.rewound(), ..branch };
             let mut branches: Vec<_> = encoded_run.branches().ok()?.into_iter().map(rewind).collect();
-            branches.sort_by_key(|branch| branch.id);
+            branches.order_by_key(|branch| branch.id);
             Some(branches)
         };
         self == other || rewind_branches(self).is_some_and(|our_branches| Some(our_branches) == rewind_branches(other))

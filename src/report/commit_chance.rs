@@ -3,6 +3,7 @@
 
 use crate::explain::dead_end::blocking_voters;
 use crate::explain::{committed_entry, entry_on, holders, is_running, is_same_entry, is_superseded, stored_log};
+use crate::order::Order;
 use crate::raft::{Entry, Log, ReplicaId, ReplicaSet};
 use crate::session::Session;
 use crate::text::{Phrases, Sentence};
@@ -65,7 +66,7 @@ impl<'a> Chances<'a> {
         let mut ranked_holders: Vec<_> = holders(sim, offset, entry).iter().collect();
         let leader = sim.leader().map(|(id, _)| id);
         // Try the most promising holders first: the leader, then voters, then the most up-to-date logs.
-        ranked_holders.sort_by_key(|&id| {
+        ranked_holders.order_by_key(|&id| {
             Reverse((leader == Some(id), sim.is_voter(id), stored_log(sim, id).map(Log::last), is_running(sim, id)))
         });
         let commits_entry = |&id: &ReplicaId| {

@@ -2,6 +2,7 @@
 
 use super::wording::{self, language};
 use crate::explain::explain;
+use crate::order::Order;
 use crate::raft::ReplicaId;
 use crate::session::Session;
 use crate::sim::{Command, SendOutcome, TraceEvent, TraceEventKind, client_number};
@@ -139,7 +140,7 @@ pub fn mermaid(session: &Session, first_step: u64, last_step: u64) -> String {
             }
         }
     });
-    clients.sort();
+    clients.order();
     clients.dedup();
     let mut header = String::from("sequenceDiagram\n");
     for id in session.sim().ids().chain(clients) {

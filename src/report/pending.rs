@@ -3,6 +3,7 @@
 use super::flights::{find_flight, message_of};
 use super::wording::{self, language};
 use crate::executor::NEVER;
+use crate::order::Order;
 use crate::raft::{AnyKind, ExecutorMode, MessageSummary, ReplicaId, TaskKind, Timer};
 use crate::session::Session;
 use crate::sim::{EventName, Sim};
@@ -87,7 +88,7 @@ pub fn tasks(sim: &Sim, replica: ReplicaId) -> Vec<QueuedTask> {
                 .waking()
                 .filter(|(_, deadline)| raft_client.clock().global_us(deadline.at_us) <= due_us)
                 .collect();
-            expired_timers.sort_by_key(|(timer, deadline)| (deadline.at_us, timer.kind as u64, timer.peer));
+            expired_timers.order_by_key(|(timer, deadline)| (deadline.at_us, timer.kind as u64, timer.peer));
             let timers: Vec<Timer> = expired_timers.into_iter().map(|(timer, _)| timer).collect();
             language().poll_finds(&timers, raft_client.inbox_len())
         }

@@ -5,6 +5,7 @@ use super::answers::{Answerer, Candidacy};
 use super::commit_chance::Chances;
 use super::inputs::told_inputs;
 use crate::explain::{Explanation, Question, QuestionAnswer, Trigger, ask, entry_at, entry_on, explain};
+use crate::order::Order;
 use crate::raft::{Entry, Fault, ReplicaId, RoleKind, RuleChange, TimerKind};
 use crate::session::{ActError, BRANCHES_MAX, Session};
 use crate::sim::{
@@ -176,7 +177,7 @@ pub fn rule(session: &Session, trace: &[TraceEvent]) -> Option<&'static str> {
     let protocol = &session.base().protocol;
     let is_standard = protocol.variants().next().is_none() && protocol.quorum().is_none();
     let mut inputs = inputs_of(trace);
-    inputs.sort_by_key(|input| !input.is_trigger);
+    inputs.order_by_key(|input| !input.is_trigger);
     inputs.iter().find_map(|input| language().rule(&explain(&input.events, false))).filter(|_| is_standard)
 }
 

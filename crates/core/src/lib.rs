@@ -3,7 +3,7 @@
 //! This crate contains no user-facing text and no browser code. Use it through `raftwerk`, which re-exports
 //! `scenario`, `session` and `hunt`. The other modules serve the page, and can change in any release.
 
-use raftwerk_engine::{executor, raft, sim};
+use raftwerk_engine::{executor, order, raft, sim};
 
 pub mod cause;
 pub mod decision;

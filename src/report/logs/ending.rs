@@ -5,6 +5,7 @@ use super::citation::Citation;
 use super::duration::{Bound, format_length};
 use super::names::{node_name, plain, trace_terminology};
 use crate::label;
+use crate::order::Order;
 use crate::raft::{ReplicaId, ReplicaSet};
 use crate::text::log_event::node;
 use crate::trace::{Activity, Campaign, Contact, Election, EventKind, Import, Note, Reply, Section, Trace, Verdict};
@@ -168,7 +169,7 @@ impl EndingWriter<'_> {
             describe_event("stopped", "trace-last-stopped", activity.stopped),
         ];
         let mut events: Vec<_> = events.into_iter().flatten().collect();
-        events.sort_by_key(|last_event| last_event.at.as_ref().map_or(usize::MAX, |citation| citation.event));
+        events.order_by_key(|last_event| last_event.at.as_ref().map_or(usize::MAX, |citation| citation.event));
         let heading = plain(self.trace, &node(id));
         NodeEnding { node: self.trace.names[id.index()].clone(), events, heading }
     }

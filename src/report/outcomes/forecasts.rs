@@ -9,6 +9,7 @@ use crate::explain::durability::{
 use crate::explain::{
     QuestionAnswer, committed_entry, entry_on, holders, is_superseded, is_timer_cancelled, prospect, stored_log,
 };
+use crate::order::Order;
 use crate::raft::{Log, ReplicaSet};
 use crate::report::answers::Candidacy;
 use crate::report::commit_chance::{Chance, Chances};
@@ -104,7 +105,7 @@ pub fn outlooks(session: &Session) -> Vec<EntryOutlook> {
     // which that node takes over and replicates its whole log.
     let mut rivals: Vec<_> = sim.ids().map(|id| (id, OnceCell::new())).collect();
     let is_leader = |id| sim.leader().is_some_and(|(leader, _)| leader == id);
-    rivals.sort_by_key(|&(id, _)| std::cmp::Reverse((is_leader(id), stored_log(sim, id).map(Log::last))));
+    rivals.order_by_key(|&(id, _)| std::cmp::Reverse((is_leader(id), stored_log(sim, id).map(Log::last))));
     let outlook_of = |&Segment { last_offset, first_offset, entry, holders }: &Segment| {
         if is_superseded(sim, last_offset, entry) {
             return Outlook::Superseded;

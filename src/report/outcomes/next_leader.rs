@@ -2,6 +2,7 @@
 
 use super::reasons::obstacle_sentence;
 use crate::explain::stored_log;
+use crate::order::Order;
 use crate::outcome::{Example, NextLeaders, Obstacle, PossibleLeader};
 use crate::raft::{ReplicaId, ReplicaSet};
 use crate::report::wording;
@@ -94,7 +95,7 @@ impl NextLeaderText {
             row(node, title_id, obstacle_sentence(phrases, obstacle), None)
         });
         let mut rows: Vec<_> = winner_rows.chain(other_rows).collect();
-        rows.sort_by_key(|row| row.node);
+        rows.order_by_key(|row| row.node);
         let winners: ReplicaSet = leaders.winners.iter().map(|winner| winner.node).collect();
         let is_proven = leaders.excluded.iter().all(|&(_, obstacle)| obstacle != Obstacle::NotFound);
         // The headline names both groups, because an author may also ask who cannot win.

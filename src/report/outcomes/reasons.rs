@@ -5,6 +5,7 @@ use super::forecasts::{Forecast, election_forecasts};
 use super::percent::percentages;
 use crate::explain::pause::{pause_denies_quorum, paused_voters};
 use crate::explain::{QuestionAnswer, prospect};
+use crate::order::Order;
 use crate::outcome::candidate_status::pauses_behind_defeat;
 use crate::outcome::{Defeat, Example, Obstacle, Outcome, Outcomes, Possibility, Share, election_wait_limit_us};
 use crate::raft::{ReplicaId, ReplicaSet};
@@ -46,7 +47,7 @@ fn no_winner_sentence(phrases: Phrases, defeat: Defeat, candidates: Option<Repli
 pub(super) fn next_leaders(share: &Share) -> Vec<(ReplicaId, u32)> {
     let mut leaders: Vec<_> =
         (0..).map(ReplicaId).zip(share.next.iter().copied()).filter(|&(_, count)| count > 0).collect();
-    leaders.sort_by_key(|&(_, count)| Reverse(count));
+    leaders.order_by_key(|&(_, count)| Reverse(count));
     leaders
 }
 

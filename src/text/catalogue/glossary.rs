@@ -2,6 +2,7 @@
 //! text.
 
 use crate::label;
+use crate::order::Order;
 use crate::text::{GlossaryTerm, Phrases, Referent, Sentence, Terminology, selectable};
 
 /// The byte range of the first whole `word`. Only cased letters extend a word, because Chinese has no spaces.
@@ -99,7 +100,7 @@ impl Phrases {
                 .map(|range| (range, term))
         };
         let mut first_uses: Vec<_> = forms_by_term.into_iter().filter_map(first_use).collect();
-        first_uses.sort_by_key(|&(range, _)| range);
+        first_uses.order_by_key(|&(range, _)| range);
         let (mut sentence, mut copied_up_to) = (Sentence::default(), 0);
         for ((start, end), term) in first_uses {
             // Skip a term that overlaps the previous one.

@@ -14,6 +14,7 @@ use super::results::ResultQuestion;
 use super::succession::starts_campaign;
 use crate::explain::stall::{Past, Stall, diagnose, without_quorum};
 use crate::explain::{ClusterState, cluster_state, is_superseded, stored_log};
+use crate::order::Order;
 use crate::raft::{NoteCategory, ReplicaId};
 use crate::requests::{OpenRequest, Request, latest_of_user, open_requests};
 use crate::session::Session;
@@ -68,7 +69,7 @@ fn first_write_or_entry(entries: &[EntryId]) -> Option<EntryId> {
 /// The topics for which `priority` returns a value, the highest first. Ties keep the order of [`Topic::on_page`].
 fn ranked_topics(priority: impl Fn(Topic) -> Option<u64>) -> Vec<Topic> {
     let mut topics: Vec<_> = Topic::on_page().filter_map(|topic| Some((topic, priority(topic)?))).collect();
-    topics.sort_by_key(|&(_, priority)| Reverse(priority));
+    topics.order_by_key(|&(_, priority)| Reverse(priority));
     topics.into_iter().map(|(topic, _)| topic).collect()
 }
 
@@ -265,7 +266,7 @@ impl Inquiry {
         let mut topics = ranked_topics(|topic| self.recency(topic));
         // `Event` is also the focus of a headline that has no topic, and then a violation or a stall comes first.
         let is_urgent = |topic| self.focus.topic == Topic::Event && matches!(topic, Topic::Violation | Topic::Stall);
-        topics.sort_by_key(|&topic| !is_urgent(topic) && topic != self.focus.topic);
+        topics.order_by_key(|&topic| !is_urgent(topic) && topic != self.focus.topic);
         topics
     }
 

@@ -13,6 +13,7 @@ use super::factor::{Factor, FactorKind};
 use super::interruptions::InterruptionSearch;
 use super::replay::Replay;
 use crate::milestone::Milestone;
+use crate::order::Order;
 use crate::requests::Obstacle;
 use crate::session::Session;
 
@@ -94,7 +95,7 @@ fn find_or_add_link<'a>(links: &'a mut Vec<Link>, factor: &Factor) -> &'a mut Li
 fn shorten(links: Vec<Link>, endings: &Endings) -> Vec<Link> {
     // Sorting keys instead of links keeps the page's code small.
     let mut sort_keys: Vec<(u64, usize)> = links.iter().map(|link| link.step).zip(0..).collect();
-    sort_keys.sort();
+    sort_keys.order();
     let mut links: Vec<Option<Link>> = links.into_iter().map(Some).collect();
     let mut links: Vec<Link> = sort_keys.into_iter().filter_map(|(_, index)| links[index].take()).collect();
     // A single voter appends and commits an entry in one step. The append must come first.

@@ -8,6 +8,7 @@ use super::durability::committed_end;
 use super::election::{has_quorum, is_leader_undisturbed, votes_cast};
 use super::entry::divergence_offset;
 use super::reachability::delivers;
+use crate::order::Order;
 use crate::raft::{Entry, Payload, Replica, ReplicaId, ReplicaSet, RoleKind, Rule, RuleChange, Status, Variant, Votes};
 use crate::sim::{Property, Sim, Violation};
 
@@ -228,7 +229,7 @@ fn classify(sim: &Sim, last_change: Option<Change>, prefers_leader: bool) -> Clu
         .filter(|(_, status, _)| status.role == RoleKind::Leader)
         .map(|(id, status, _)| (*id, status.epoch))
         .collect();
-    leaders.sort_by_key(|&(id, epoch)| (std::cmp::Reverse(epoch), id));
+    leaders.order_by_key(|&(id, epoch)| (std::cmp::Reverse(epoch), id));
     let election = election_state(sim, &running_states);
     match leaders[..] {
         [] => {

@@ -9,6 +9,7 @@
 
 use super::election::votes_cast;
 use super::entry::{holders, stored_log};
+use crate::order::Order;
 use crate::raft::{Entry, Payload, Replica, ReplicaId, ReplicaSet, RoleKind, Traffic, Verdict};
 use crate::sim::{Command, Placed, Sim};
 use std::collections::BTreeMap;
@@ -59,7 +60,7 @@ pub fn uncommitted_segments(sim: &Sim) -> Vec<Segment> {
             .map_or(first_offset, |segment| first_offset.max(segment.last_offset + 1));
         segments.push(Segment { first_offset, last_offset, entry, holders: holders(sim, last_offset, entry) });
     }
-    segments.sort_by_key(|segment| (segment.first_offset, segment.entry.epoch));
+    segments.order_by_key(|segment| (segment.first_offset, segment.entry.epoch));
     segments
 }
 

@@ -2,6 +2,7 @@
 //!
 //! No time passes for the candidate, and only the candidate's vote requests and their responses are delivered.
 
+use crate::order::Order;
 use crate::raft::{
     AnyMessage, AnyNote, AnyReplica, Ballot, Context, Effects, NoteCategory, Purpose, Random, Replica, ReplicaId,
     ReplicaSet, RoleKind, Traffic, Verdict,
@@ -113,7 +114,7 @@ impl<'a> TrialElection<'a> {
     pub(super) fn finish_current_round(&mut self) {
         let mut flights: Vec<_> = self.sim.flights().collect();
         // Requests come last, in sending order, so that a voter's ballot is its response to the latest one.
-        flights.sort_by_key(|(key, _)| {
+        flights.order_by_key(|(key, _)| {
             if key.from == self.candidate_id { (u64::MAX, key.number) } else { (key.at_us, key.number) }
         });
         for (key, flight) in flights {

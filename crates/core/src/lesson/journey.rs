@@ -2,6 +2,7 @@
 
 use super::movement::{MessageKind, NamedMessage};
 use super::story::{BID_LATENCY_US, bids, is_saved};
+use crate::order::Order;
 use crate::raft::{AnyKind, MessageSummary, ReplicaId, Rpc, Traffic, Verdict};
 use crate::session::Session;
 use crate::sim::{Command, SendOutcome, TraceEvent, TraceEventKind, client_id};
@@ -139,7 +140,7 @@ impl NamedMessage {
         };
         let fits = |number: Option<u8>, id: ReplicaId| number.is_none_or(|number| number == id.0 + 1);
         journeys.retain(|journey| fits(self.sender, journey.from) && fits(self.receiver, journey.to));
-        journeys.sort_by_key(|journey| {
+        journeys.order_by_key(|journey| {
             let is_receiver_down =
                 session.sim().ids().any(|id| id == journey.to && session.sim().replica(id).is_none());
             let has_just_ended = journey.end.is_some_and(|end| end.position == session.position());

@@ -3,6 +3,7 @@
 use super::kinds::Milestone;
 use super::observation::{Event, Observation};
 use super::{clients, fates, leadership, logs, membership, refusals};
+use crate::order::Order;
 use crate::raft::NoteCategory;
 use crate::sim::{Command, Sim, TraceEvent, TraceEventKind, notes_of};
 
@@ -36,7 +37,7 @@ impl Observation {
             refusals::detect(&event, &mut milestones);
         }
         // A removed leader steps down last, because the commit is its reason.
-        milestones.sort_by_key(leadership::is_removal);
+        milestones.order_by_key(leadership::is_removal);
         milestones.extend(sim.violations().iter().skip(self.violation_count).copied().map(Milestone::Violated));
         *self = after;
         milestones

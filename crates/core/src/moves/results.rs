@@ -8,6 +8,7 @@ use super::row::{Cell, Row, Subject};
 use super::turns::written_by;
 use crate::explain::{is_leader, stored_log};
 use crate::milestone::{Milestone, doomed_writes};
+use crate::order::Order;
 use crate::raft::{ClientResponse, MemberChange, Payload, ReplicaSet, StateMachineRequest};
 use crate::requests::{Request, open_requests};
 use crate::session::Session;
@@ -172,7 +173,7 @@ fn results(session: &Session, side: usize, elections: &[PairedElection], renumbe
     let mut results = [leaders, writes(session), reads(session), membership_changes(session, renumberings)].concat();
     let violation = session.sim().violations().first();
     results.extend(violation.map(|violation| (violation.step, Subject::Violation, Cell::Violated(violation.property))));
-    results.sort_by_key(|&(position, ..)| position);
+    results.order_by_key(|&(position, ..)| position);
     results
 }
 

@@ -6,6 +6,7 @@ use super::derive::{Move, MoveKind, visit_moves};
 use super::series::{is_directly_followed, is_forced_timeout};
 use super::side_effects::is_delivery_at;
 use crate::explain::is_leader;
+use crate::order::Order;
 use crate::raft::{Family, MemberChange, Payload, ReplicaId, RoleKind};
 use crate::session::Session;
 use crate::sim::{Command, Mark, MarkKind, Placed, Sim, Writes};
@@ -171,7 +172,7 @@ fn add_results(turns: &mut Vec<Turn>, original: &Session) {
         }
     }
     // The sort is stable, so a result follows the move that has brought it about.
-    turns.sort_by_key(|turn| turn.positions.end);
+    turns.order_by_key(|turn| turn.positions.end);
 }
 
 /// The turns of a whole run, followed by its scheduled commands.

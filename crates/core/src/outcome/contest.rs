@@ -5,6 +5,7 @@
 use super::ballots::{candidates, contested_term, supporters};
 use super::script::{PHASE_BUDGET, deliver_vote_messages, flush_vote_messages};
 use crate::explain::{change, is_running, rejects_until_timer_fires};
+use crate::order::Order;
 use crate::raft::{Log, ReplicaId, ReplicaSet, RoleKind, Verdict};
 use crate::session::{Driver, DryRun, Session};
 use crate::sim::{Command, EventName, Placed, Sim};
@@ -45,7 +46,7 @@ fn candidate_pairs(sim: &Sim) -> Vec<[ReplicaId; 2]> {
                 .map(move |&second_node| [first_node, second_node])
         })
         .collect();
-    pairs.sort_by_key(|&[first_node, second_node]| {
+    pairs.order_by_key(|&[first_node, second_node]| {
         let worse_log = sim.log(first_node).map(Log::last).min(sim.log(second_node).map(Log::last));
         let ring_distance = second_node.0 - first_node.0;
         Reverse((worse_log, ring_distance.min(sim.replicas() - ring_distance)))

@@ -23,6 +23,7 @@ pub use obstacle::Obstacle;
 pub use shares::{RUNS, Share, Shares, election_wait_limit_us, shares};
 
 use crate::explain::{QuestionAnswer, is_timer_cancelled, prospect, reach};
+use crate::order::Order;
 use crate::raft::{ReplicaId, ReplicaSet};
 use crate::session::{Demonstration, Session};
 use ballots::contested_term;
@@ -91,7 +92,7 @@ impl Outcomes {
                 merged_outcomes.possible.push(Possibility { outcome, nodes, example: Example::Sample(seed) });
             }
         }
-        merged_outcomes.possible.sort_by_key(|possibility| possibility.outcome);
+        merged_outcomes.possible.order_by_key(|possibility| possibility.outcome);
         merged_outcomes
     }
 }

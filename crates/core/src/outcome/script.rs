@@ -4,6 +4,7 @@
 //! and other work early.
 
 use super::ballots::Ballots;
+use crate::order::Order;
 use crate::raft::{ReplicaId, Traffic, Verdict};
 use crate::session::{Budget, Driver, DryRun};
 use crate::sim::{Command, EventName, FlightName, Sim};
@@ -64,7 +65,7 @@ pub(super) fn flush_vote_messages(driver: &mut impl Driver) -> Vec<VoteMessage> 
     driver.finish_work(PHASE_BUDGET, |_, _| true);
     let mut flights: Vec<_> =
         driver.sim().flights().filter(|(_, flight)| flight.message.summary().traffic() == Traffic::Votes).collect();
-    flights.sort_by_key(|(key, _)| (key.at_us, key.to, key.from));
+    flights.order_by_key(|(key, _)| (key.at_us, key.to, key.from));
     let messages = flights.into_iter().map(|(key, flight)| VoteMessage {
         delivery_event: (key.from, key.to, key.number, key.is_copy).into(),
         from: key.from,

@@ -2,6 +2,7 @@
 //! short and terms have one digit, so that a student can take in the state at a glance.
 
 use super::random::RandomStream;
+use crate::order::Order;
 use crate::raft::classic::{AppendEntries, ClassicMessage, ClassicReplica, ClassicSettings, RuleOptions};
 use crate::raft::{Either, ProtocolSettings, ReplicaId, RoleKind};
 use crate::scenario;
@@ -63,7 +64,7 @@ impl PracticeRun {
     pub fn flight_names(&self) -> Vec<FlightName> {
         let mut flights: Vec<_> =
             self.sim.flights().map(|(key, _)| (key.from, key.to, key.number, key.is_copy)).collect();
-        flights.sort();
+        flights.order();
         flights
     }
 

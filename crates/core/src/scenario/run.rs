@@ -7,6 +7,7 @@
 //! files call `behaviour`: a [`Behaviour`] for KRaft, or a [`Revision`] for Raft. If a file names none, several are
 //! tried. Raft keeps its revision in [`ClassicSettings::options`], together with the disabled rules and other options.
 
+use crate::order::Order;
 use crate::raft::classic::{ClassicSettings, Reads, Revision};
 use crate::raft::kraft::Behaviour;
 use crate::raft::{ClientSettings, Family, ProtocolSettings, ReplicaId, StateEdit};
@@ -289,7 +290,7 @@ impl Run {
         let transferable_plans =
             performed_commands.chain(self.plans.iter().copied()).filter(|plan| plan.command.suits_any_run());
         let mut plans: Vec<_> = transferable_plans.collect();
-        plans.sort_by_key(|plan| plan.at_us);
+        plans.order_by_key(|plan| plan.at_us);
         let changes_protocol = self.protocol.family() != family;
         // Only KRaft persists the leader, so it cannot carry over to the other protocol.
         let convert_start =

@@ -7,6 +7,7 @@ use super::finding::{Cell, Finding, Problem};
 use super::invariants::{check, check_logs_and_roles};
 use super::parse::{NO_VOTE, Node, State, last_term, parse};
 use super::table::{Column, Role, Row, Table};
+use crate::order::Order;
 use crate::raft::{Family, StateEdit};
 use crate::scenario::{Code, InputError, Run, Start};
 use crate::session::Session;
@@ -123,7 +124,7 @@ fn role_commands(state: &State) -> Vec<Command> {
     // Leaders come first, and the newest first among them. Otherwise the safety checks would compare a stale leader
     // with a later commit that they had already seen.
     let mut nodes: Vec<&Node> = state.nodes.iter().collect();
-    nodes.sort_by_key(|node| std::cmp::Reverse((node.role == Role::Leader, node.term)));
+    nodes.order_by_key(|node| std::cmp::Reverse((node.role == Role::Leader, node.term)));
     let role_edits = nodes.into_iter().filter_map(|node| match node.role {
         Role::Leader => Some((node.id, StateEdit::Leader)),
         Role::Candidate => Some((node.id, StateEdit::Candidate)),

@@ -5,6 +5,7 @@
 use super::finding::{Cell, Finding, Problem};
 use super::log_cell::{GAP, entry_words};
 use super::table::{Column, Role, Table};
+use crate::order::Order;
 use crate::raft::{ReplicaId, ReplicaSet, Voters};
 use crate::scenario::number::parse_decimal;
 use std::ops::RangeInclusive;
@@ -151,7 +152,7 @@ impl State {
         };
         let mut winners: Vec<Node> = self.nodes.iter().filter(may_have_won).cloned().collect();
         // Keep the likeliest winner of each term: a declared leader, or else the node with the longest log.
-        winners.sort_by_key(|node| {
+        winners.order_by_key(|node| {
             std::cmp::Reverse((node.term, node.role == Role::Leader, node.log.len(), node.vote.is_some()))
         });
         winners.dedup_by_key(|node| node.term);

@@ -1,5 +1,6 @@
 //! Collects the terms of the glossary and their definitions, for the help page and the search.
 
+use crate::order::Order;
 use crate::raft::Family;
 use crate::text::{GlossaryTerm, Phrases};
 use std::collections::BTreeMap;
@@ -33,7 +34,7 @@ pub(crate) fn all_terms(language: Phrases) -> Vec<Term> {
     let mut protocols = Family::ALL.map(|family| language.for_family(family));
     // KRaft, whose followers pull entries, sorts first. `glossary` keeps the last definition of each name, so the
     // paper's wording defines the terms that both protocols use.
-    protocols.sort_by_key(|phrases| !phrases.terminology().pulls);
+    protocols.order_by_key(|phrases| !phrases.terminology().pulls);
     let linked_terms = protocols.into_iter().flat_map(|phrases| LINKED_TERMS.map(|term| phrases.definition(term)));
     let further_terms = language.further_terms().into_iter().map(|(name, definition)| (name, definition.to_owned()));
     linked_terms

@@ -8,6 +8,7 @@
 //! is therefore not found.
 
 use super::goal::{Goal, Vote};
+use crate::order::Order;
 use crate::raft::{ReplicaId, ReplicaSet, Voters};
 use crate::setup::parse::{last_term, log_recency};
 use crate::setup::table::Role;
@@ -122,7 +123,7 @@ impl<'a> Planner<'a> {
         // Try the likeliest leader first: the node that ends with the most entries of this term, and then the one with
         // the highest commit index.
         possible_leaders
-            .sort_by_key(|goal| std::cmp::Reverse((log_recency(goal.entries_through(term)), goal.commit_index)));
+            .order_by_key(|goal| std::cmp::Reverse((log_recency(goal.entries_through(term)), goal.commit_index)));
         let mut choices: Vec<Option<ReplicaId>> = possible_leaders.iter().map(|goal| Some(goal.id)).collect();
         // If nothing requires a leader, first try a term without one.
         if leader_log.is_none() && required_leader.is_none() {

@@ -12,6 +12,7 @@ use super::settings::Behaviour;
 use super::state::{Follower, QuorumRecord, Role, Tally};
 use super::voter_set::UpdatePeriod;
 use crate::executor::{MICROS_PER_MILLI, NEVER};
+use crate::order::Order;
 use crate::raft::checks::{applied, check_votes};
 use crate::raft::context::Purpose;
 use crate::raft::ids::{ById, ReplicaId, ReplicaSet};
@@ -240,7 +241,7 @@ impl KRaftReplica {
         };
         let mut others: Vec<_> = self.voters.others(self.id).iter().collect();
         // Rank the preferred successors: highest end offset first, unknown offsets last, and ties by ascending id.
-        others.sort_by_key(|id: &ReplicaId| {
+        others.order_by_key(|id: &ReplicaId| {
             let end_offset = followers.get(*id).and_then(|follower| follower.end_offset);
             (std::cmp::Reverse(end_offset), *id)
         });

@@ -6,6 +6,7 @@
 
 use super::{Member, Sim};
 use crate::executor::MICROS_PER_MILLI;
+use crate::order::Order;
 use crate::raft::{AnyMessage, Fault, Replica, ReplicaId, TaskKind, Timer, TimerTable, UserRequest};
 use crate::sim::clients::{ClientOperation, ClientState, client_id};
 use crate::sim::command::{Command, CommandError, EventName, Placed};
@@ -81,7 +82,7 @@ impl Sim {
             Some((client.clock().global_us(client.replica().timers().deadline_us(timer)), id, timer))
         };
         let mut timers: Vec<_> = self.ids().filter_map(timer).collect();
-        timers.sort_by_key(|&(at_us, id, _)| (at_us, id));
+        timers.order_by_key(|&(at_us, id, _)| (at_us, id));
         timers
     }
 

@@ -26,6 +26,7 @@
 use super::cluster::Sim;
 use super::command::{Command, CommandError, Placed, Plan};
 use super::trace::{Mark, MarkKind, TraceEvent, TraceEventKind};
+use crate::order::Order;
 use crate::raft::RoleKind;
 use std::collections::VecDeque;
 use std::sync::Arc;
@@ -76,7 +77,7 @@ impl History {
     /// its position and each of `plans` at its time.
     #[must_use]
     pub fn starting_from(sim: Sim, commands: Vec<Placed>, mut plans: Vec<Plan>) -> Self {
-        plans.sort_by_key(|plan| plan.at_us);
+        plans.order_by_key(|plan| plan.at_us);
         // The only voter of a KRaft cluster elects itself while it starts.
         let first_win = sim.leader().map(|(replica, epoch)| Mark {
             step: 0,
@@ -157,7 +158,7 @@ impl History {
             }
         }
         let mut plans: Vec<Plan> = skipped.iter().map(|&(_, plan, _)| plan).chain(self.plans.iter().copied()).collect();
-        plans.sort_by_key(|plan| plan.at_us);
+        plans.order_by_key(|plan| plan.at_us);
         plans
     }
 
@@ -361,7 +362,7 @@ impl History {
         let waiting = self.plans.iter().map(|&plan| (u64::MAX, plan));
         let mut all: Vec<(u64, Plan)> = skipped.chain(executed).chain(waiting).collect();
         // Plans with the same time keep the order in which they were tried, and those that were never tried come last.
-        all.sort_by_key(|&(step, plan)| (plan.at_us, step));
+        all.order_by_key(|&(step, plan)| (plan.at_us, step));
         self.plans = all.into_iter().map(|(_, plan)| plan).collect();
     }
 
@@ -370,7 +371,7 @@ impl History {
     pub fn schedule(&mut self, plan: Plan) {
         self.forget_ahead();
         self.plans.push_back(plan);
-        self.plans.make_contiguous().sort_by_key(|plan| plan.at_us);
+        self.plans.make_contiguous().order_by_key(|plan| plan.at_us);
     }
 
     /// Cancels a scheduled command.

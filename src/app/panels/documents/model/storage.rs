@@ -3,6 +3,7 @@
 //! belong to one tab.
 
 use crate::app::common::model::environment::PageEnvironment;
+use crate::order::Order;
 
 /// How many deleted drafts of each kind a tab can restore.
 const DELETED_MAX: usize = 10;
@@ -35,7 +36,7 @@ impl StorageKeys {
         let prefix = format!("{}.1.", self.0);
         let parse_draft = |(key, text): (String, String)| Some((key.strip_prefix(&prefix)?.parse().ok()?, text));
         let mut drafts: Vec<(u64, String)> = environment.items().into_iter().filter_map(parse_draft).collect();
-        drafts.sort_by_key(|(id, _)| std::cmp::Reverse(*id));
+        drafts.order_by_key(|(id, _)| std::cmp::Reverse(*id));
         drafts
     }
 

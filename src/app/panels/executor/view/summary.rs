@@ -3,6 +3,7 @@
 use super::history::PastTask;
 use crate::app::common::view::disk_work::format_duration;
 use crate::label;
+use crate::order::Order;
 use crate::raft::{AnyKind, AnyNote, MessageSummary, NoteCategory, ReplicaId, RoleCause, RoleKind, TaskKind, Verdict};
 use crate::report::rpc::{MessageId, MessageNamer};
 use crate::report::wording::{self, language};
@@ -84,7 +85,7 @@ fn describe_sends(session: &Session, namer: &MessageNamer, task: &PastTask<'_>) 
 pub fn describe_task(session: &Session, namer: &MessageNamer, task: &PastTask<'_>) -> String {
     let mut notes: Vec<AnyNote> = notes_of(task.effects).collect();
     // A vote says more than the change of term that came with it.
-    notes.sort_by_key(|note| (note.ballot().is_some(), note.summary().weight));
+    notes.order_by_key(|note| (note.ballot().is_some(), note.summary().weight));
     let decision = notes.into_iter().rev().find_map(|note| describe_note(session, task, note));
     let follows_delivery =
         task.preceding_event.is_some_and(|event| matches!(event.kind, TraceEventKind::Delivered { .. }));

@@ -2,6 +2,7 @@
 //! before it arrives: for example, a candidate's last log entry beside the voter's own.
 
 use crate::label;
+use crate::order::Order;
 use crate::raft::checks::RuleName;
 use crate::raft::{
     AnyKind, Entry, MessageSummary, Payload, Records, Replica, ReplicaId, RoleKind, Rpc, Status, Value, Verdict,
@@ -359,6 +360,6 @@ pub fn comparisons(
     {
         rows.push(arrival.vote_row());
     }
-    rows.sort_by_key(|row| row.topic as u8);
+    rows.order_by_key(|row| row.topic as u8);
     rows
 }

@@ -2,6 +2,7 @@
 //! cannot win. The percentages come from [`Shares`], which counts the outcomes of random continuations of the run.
 
 use crate::explain::QuestionAnswer;
+use crate::order::Order;
 use crate::outcome::{Defeat, Obstacle, Outcome, Outcomes, Possibility, Shares, election_wait_limit_us};
 use crate::raft::{ReplicaId, ReplicaSet};
 use crate::report::outcomes::next_leader::winners_sentence;
@@ -76,7 +77,7 @@ fn outcome_cards(session: &Session, outcomes: &Outcomes, reasons: &Reasons<'_>, 
     // Unlikely outcomes come last: those that no random run reached, and wins by nodes that have yet to time out.
     let is_in_earlier_term =
         |id| session.sim().status(id).is_some_and(|status| outcomes.term.is_some_and(|term| status.epoch < term));
-    cards.sort_by_key(|card| {
+    cards.order_by_key(|card| {
         let is_late_win =
             matches!(card.outcome, Some(Possibility { outcome: Outcome::Winner(id), .. }) if is_in_earlier_term(id));
         (matches!(card.share, Some((0, _))), is_late_win)

@@ -3,6 +3,7 @@
 
 use crate::app::common::view::message_filter::{TrafficKinds, is_routine_traffic};
 use crate::label;
+use crate::order::Order;
 use crate::raft::{AnyKind, MessageSummary, ReplicaId, RoleKind, TaskKind};
 use crate::report::rpc::{MessageId, MessageName, MessageNamer, accessible_name};
 use crate::report::wording::{self, language};
@@ -175,7 +176,7 @@ pub fn sequence(session: &Session, max_events: usize, hidden_kinds: TrafficKinds
         .map(|(key, flight)| (key.at_us, (key.from, key.to, key.number), flight.message.summary()))
         .collect();
     in_flight.retain(|(_, id, summary)| !ends_later(*id) && !hidden_kinds.has(summary.traffic()));
-    in_flight.sort_by_key(|&(at_us, id, _)| (at_us, id));
+    in_flight.order_by_key(|&(at_us, id, _)| (at_us, id));
     let omitted_count = in_flight.len().saturating_sub(IN_FLIGHT_MAX);
     message_ends.extend(in_flight.into_iter().take(IN_FLIGHT_MAX).map(|(_, id, summary)| (id, summary, End::InFlight)));
 

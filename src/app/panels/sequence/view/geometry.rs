@@ -6,6 +6,7 @@ use crate::app::common::view::message_filter::Spacing;
 use crate::app::stage::cluster::view::arrows::{Rect, Route};
 use crate::app::stage::cluster::view::lines::line_width;
 use crate::app::stage::cluster::view::placement::Point;
+use crate::order::Order;
 use crate::raft::ReplicaId;
 use crate::report::wording::language;
 
@@ -270,7 +271,7 @@ impl<'a> Diagram<'a> {
         }
         let mut messages_by_priority: Vec<(usize, &Message)> = sequence.messages.iter().enumerate().collect();
         // The current delivery gets its label first. Heartbeats come late, and messages in flight last.
-        messages_by_priority.sort_by_key(|(_, message)| {
+        messages_by_priority.order_by_key(|(_, message)| {
             (message.end != End::Delivered(sequence.here), message.end == End::InFlight, message.is_heartbeat)
         });
         let mut labelled_losses = Vec::new();

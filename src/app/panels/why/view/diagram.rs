@@ -4,6 +4,7 @@
 use crate::app::panels::sequence::view::content::{self, End, Message, Sequence, lifelines};
 use crate::app::panels::sequence::view::geometry::Marker;
 use crate::cause::{Chain, Event, Hop, Link, Topic};
+use crate::order::Order;
 use crate::report::rpc::{MessageNamer, accessible_name};
 use crate::report::why::text::{action_at, entry_name};
 use crate::report::wording;
@@ -78,7 +79,7 @@ pub fn diagram(session: &Session, cause_chain: &Chain, cursor_position: u64) -> 
     let message_steps = hops.iter().flat_map(|hop| [hop.sent_step, hop.delivered_step]);
     let mut drawn_steps: Vec<u64> =
         cause_chain.links.iter().map(|chain_link| chain_link.step).chain(message_steps).collect();
-    drawn_steps.sort();
+    drawn_steps.order();
     drawn_steps.dedup();
 
     let mut lifelines = lifelines(session, drawn_steps[0], drawn_steps[drawn_steps.len() - 1]);

@@ -14,6 +14,7 @@ use super::submission::{Submission, Unreadable, student_id_in};
 use crate::app::common::model::environment::PageEnvironment;
 use crate::label;
 use crate::lesson::Lesson;
+use crate::order::Order;
 use crate::scenario::plain;
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
@@ -329,7 +330,7 @@ impl Collection {
     /// Of a student's results, the one with the most answers counts, then the one that admits the most help, then the
     /// first. In the same order, each of the others is merged into it if they agree.
     fn merge_versions(&mut self, mut versions: Vec<Version>) {
-        versions.sort_by_key(|(_, submission)| Reverse((submission.answered_count(), submission.total_help())));
+        versions.order_by_key(|(_, submission)| Reverse((submission.answered_count(), submission.total_help())));
         let mut versions = versions.into_iter();
         let Some((counted_index, counted)) = versions.next() else { return };
         let (mut merged, mut counted_status) = (counted.clone(), Status::Counted);

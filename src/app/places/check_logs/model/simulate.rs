@@ -10,6 +10,7 @@
 use crate::app::common::view::options::RunOption;
 use crate::app::places::check_logs::view::replay::{joined_nodes, role_and_term, voters, words};
 use crate::label;
+use crate::order::Order;
 use crate::raft::{Family, ReplicaId, RoleKind};
 use crate::report::logs::names::{node_name, trace_family};
 use crate::report::state_table::problems::finding;
@@ -140,7 +141,7 @@ fn logs(replay: &Replay, ids: &[ReplicaId], skipped_entries: u64) -> BTreeMap<Re
     let inferred_node = |id: ReplicaId| &replay.minds()[id.index()];
     let mut ids = ids.to_vec();
     // The most up-to-date log comes first: by its last known term, and then by its last index.
-    ids.sort_by_key(|&id| std::cmp::Reverse((inferred_node(id).log.values().next_back(), last_index(replay, id))));
+    ids.order_by_key(|&id| std::cmp::Reverse((inferred_node(id).log.values().next_back(), last_index(replay, id))));
     let mut logs: Vec<Vec<u32>> = Vec::new();
     for &id in &ids {
         let has_committed = |log: &Vec<u32>| Some(skipped_entries + log.len() as u64) >= commit_index(replay, id);
@@ -211,7 +212,7 @@ fn assume_election(nodes: &mut [Node], leader_row: usize) {
     let missing_votes = (nodes.len() / 2 + 1).saturating_sub(nodes.iter().filter(|node| may_have_voted(node)).count());
     let mut lagging_nodes: Vec<_> = nodes.iter_mut().filter(|node| node.term < term).collect();
     // A running node is a more likely voter than one that is down, and so is one whose log is less up-to-date.
-    lagging_nodes.sort_by_key(|node| (node.role == Role::Crashed, node.log.last().copied(), node.log.len()));
+    lagging_nodes.order_by_key(|node| (node.role == Role::Crashed, node.log.last().copied(), node.log.len()));
     for node in lagging_nodes.into_iter().take(missing_votes) {
         (node.term, node.vote) = (term, Some(leader));
     }

@@ -8,6 +8,7 @@ use crate::app::stage::cluster::view::badges::Badges;
 use crate::app::stage::cluster::view::messages::{Flight, MessageStyle};
 use crate::app::stage::cluster::view::scene::{Node, Scene};
 use crate::app::stage::timeline::view::leader_timeline::{Campaign, LeaderPeriod, LeaderTimeline};
+use crate::order::Order;
 use crate::raft::{ReplicaId, ReplicaSet, RoleKind, Rpc, Traffic};
 use crate::report::logs::names::{node_name, plain, response_outcome, trace_family, trace_terminology};
 use crate::report::logs::standing::listed_names;
@@ -131,7 +132,7 @@ pub fn scene(replay: &Replay) -> Scene {
         })
     };
     let mut nodes: Vec<Rc<Node>> = joined_nodes(replay).map(node).collect();
-    nodes.sort_by_key(|node| node.is_observer);
+    nodes.order_by_key(|node| node.is_observer);
     Scene {
         observers: nodes.iter().filter(|node| node.is_observer).count(),
         nodes,
@@ -222,7 +223,7 @@ pub fn narration(replay: &Replay) -> Narration {
         _ => None,
     };
     let mut leaders: Vec<_> = joined_nodes(replay).filter_map(leader_and_term).collect();
-    leaders.sort_by_key(|&(_, term)| std::cmp::Reverse(term));
+    leaders.order_by_key(|&(_, term)| std::cmp::Reverse(term));
     let headline = match replay.leadership().and_then(|election| Some((election.leader?, election.term))) {
         // Two nodes lead the highest term, which violates Election Safety.
         _ if matches!(leaders[..], [(_, highest_term), (_, second_term), ..] if highest_term == second_term) => {

@@ -1,5 +1,6 @@
 //! Lists the [rule changes](super::proposal) that *What if?* offers, grouped by the topic of the rule.
 
+use crate::order::Order;
 use crate::raft::checks::ProtocolRule;
 use crate::raft::{Family, ProtocolSettings, Rule, RuleChange, Variant};
 
@@ -43,7 +44,7 @@ pub fn changes_by_topic(family: Family) -> Vec<(&'static str, Vec<RuleChange>)> 
             None => groups.push((topic, vec![change])),
         }
     }
-    groups.sort_by_key(|(topic, _)| {
+    groups.order_by_key(|(topic, _)| {
         TOPIC_ORDER.iter().position(|other_topic| other_topic == topic).unwrap_or(TOPIC_ORDER.len())
     });
     groups

@@ -10,6 +10,7 @@ use crate::app::places::what_if::model::state::{Experiment, Tab, WhatIf, WhatIfM
 use crate::app::places::what_if::view::{chart, finding, wording};
 use crate::experiment::{Distribution, Ending, Measure, Preset, Report, Setting, Summary, Trial, published, ranked};
 use crate::label;
+use crate::order::Order;
 use crate::scenario::plain_names;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -136,7 +137,7 @@ fn outcome_table(report: &Report, names: &[String]) -> Html {
     let summaries: Vec<_> = report.settings().map(|(setting, trials)| (setting, Summary::of(trials))).collect();
     let mut winners: Vec<u8> =
         summaries.iter().flat_map(|(_, summary)| summary.winners.iter().map(|winner| winner.node)).collect();
-    winners.sort();
+    winners.order();
     winners.dedup();
     let has_elections = !winners.is_empty() || summaries.iter().any(|(_, summary)| summary.split_vote.count > 0);
     let has_violations = summaries.iter().any(|(_, summary)| summary.violated.count > 0);

@@ -12,6 +12,7 @@ use crate::app::stage::cluster::view::lines::{line_width, wrap};
 use crate::app::stage::cluster::view::placement::{Disc, Point, distance, float, interpolate};
 use crate::app::stage::cluster::view::scene::Scene;
 use crate::app::stage::cluster::view::space::Space;
+use crate::order::Order;
 use std::f64::consts::TAU;
 use std::ops::RangeInclusive;
 
@@ -86,7 +87,7 @@ fn places_by_distance(point: Point, half_size: Point, (width, height): Point) ->
     let fractions = || (0..=GRID_LINES).map(|line| f64::from(line) / f64::from(GRID_LINES));
     let centres = fractions().flat_map(|across| fractions().map(move |down| (across * width, down * height)));
     let mut places: Vec<_> = centres.map(|centre| Rect { centre, half_size }.moved_inside((width, height))).collect();
-    places.sort_by(|first, second| first.distance(point).total_cmp(&second.distance(point)));
+    places.order_by(|first, second| first.distance(point).total_cmp(&second.distance(point)));
     places
 }
 

@@ -1,6 +1,7 @@
 //! The actions on a selected node, message, client or partition, and the commands that they produce.
 
 use crate::app::stage::cluster::view::scene::next_value;
+use crate::order::Order;
 use crate::raft::{MemberChange, ReplicaId, ReplicaSet, SHUTDOWN_TIMEOUT_US, StateMachineRequest};
 use crate::report::flights::duplicate;
 use crate::session::Session;
@@ -98,7 +99,7 @@ fn regroup(session: &Session, client_count: usize, new_group: impl Fn(ReplicaId,
     // Only nodes count towards the size of a side, not clients.
     let node_count_of =
         |group| assignments.iter().filter(|&&(id, side)| side == group && client_number(id).is_none()).count();
-    sides.sort_by_key(|&group| std::cmp::Reverse(node_count_of(group)));
+    sides.order_by_key(|&group| std::cmp::Reverse(node_count_of(group)));
     let mut groups = Groups::default();
     for (id, group) in assignments {
         let side_index = sides.iter().position(|&side| side == group).unwrap_or(0);

@@ -17,6 +17,7 @@ use crate::app::stage::cluster::view::narrated::{DEPARTURE_MS, Emphasis};
 use crate::app::stage::cluster::view::placement::Point;
 use crate::app::stage::cluster::view::scene::Scene;
 use crate::app::stage::cluster::view::shapes::{timer_arc, translation};
+use crate::order::Order;
 use crate::report::rpc::MessageId;
 use crate::sim::FlightName;
 use std::cell::RefCell;
@@ -166,7 +167,7 @@ impl Motion {
             Some((arrow.hit_rank(point, progress, reach)?, arrow.flight.name?))
         };
         let mut hits: Vec<_> = state.arrows.arrows.iter().filter_map(hit_test).collect();
-        hits.sort_by(|(rank, _), (other_rank, _)| rank.total_cmp(other_rank));
+        hits.order_by(|(rank, _), (other_rank, _)| rank.total_cmp(other_rank));
         hits
     }
 

@@ -4,6 +4,7 @@
 //! keeps its colour for as long as it is among the eight most important ones on screen. A component that shows more
 //! terms takes the [`Palette`] as a property, so that Yew renders it again when that changes.
 
+use crate::order::Order;
 use std::cell::Cell;
 
 /// The styles define this many colours, as the classes `t1` and up.
@@ -53,7 +54,7 @@ impl Palette {
                 distinct_terms.push(term);
             }
         }
-        distinct_terms.sort_unstable();
+        distinct_terms.order();
         Self(self.0.map(|owning_term| owning_term.filter(|term| distinct_terms.contains(term))))
             .with_terms(&distinct_terms)
     }

@@ -13,6 +13,7 @@ use super::ring::Ring;
 use super::scene::Scene;
 use super::shapes::polar_point;
 use super::space::Space;
+use crate::order::Order;
 use std::ops::Range;
 
 /// Several clients stand in rows of this length. The first row is the lowest.
@@ -97,7 +98,7 @@ impl SceneLayout {
             let place = (home_x + x * ring.half_size.0, home_y + y * ring.half_size.1);
             places.push((scale + if is_on_link(place) { LINK_PENALTY } else { 0.0 }, place));
         }
-        places.sort_by(|(first_cost, _), (second_cost, _)| first_cost.total_cmp(second_cost));
+        places.order_by(|(first_cost, _), (second_cost, _)| first_cost.total_cmp(second_cost));
         places.into_iter().map(|(_, place)| place).collect()
     }
 

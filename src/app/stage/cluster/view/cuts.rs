@@ -7,6 +7,7 @@ use super::partitions::{PartitionLines, bezier_curve};
 use super::placement::{Point, float, interpolate};
 use super::ring::Ring;
 use super::space::Space;
+use crate::order::Order;
 use std::f64::consts::TAU;
 use std::ops::Range;
 
@@ -96,7 +97,7 @@ impl Cutter<'_> {
     /// The course with this bend that stays furthest from the nodes.
     fn best_course(&self, arc: &Range<usize>, bend_steps: i8, slides: &[f64]) -> Option<Course> {
         let mut courses: Vec<_> = slides.iter().map(|&slide| self.course(arc, bend_steps, slide)).collect();
-        courses.sort_by(|first, second| second.clearance.total_cmp(&first.clearance));
+        courses.order_by(|first, second| second.clearance.total_cmp(&first.clearance));
         courses.into_iter().find(|course| self.separates(arc, &course.line))
     }
 

@@ -3,6 +3,7 @@
 
 use crate::app::common::view::consistency_check::ConsistencyCheck;
 use crate::label;
+use crate::order::Order;
 use crate::raft::{AnyKind, MessageSummary, ReplicaId, RequestPurpose, Rpc, Traffic, Verdict};
 use crate::report::rpc::{MessageId, MessageName, MessageNamer, accessible_name, carried_entries};
 use crate::session::Session;
@@ -241,7 +242,7 @@ pub(crate) fn flights(session: &Session) -> Vec<Rc<Flight>> {
         }
     }
     flights.extend(dropped_flights(session));
-    flights.sort_by_key(|flight| {
+    flights.order_by_key(|flight| {
         // A lost message has no name, and a duplicate follows its original.
         (flight.flight_us.1, flight.from, flight.to, flight.number, flight.name.map(|(.., is_copy)| is_copy))
     });

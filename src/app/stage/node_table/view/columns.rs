@@ -5,6 +5,7 @@
 //! term. Their neighbours fill the remaining space. Each range that is left over becomes a single column, a *fold*.
 
 use crate::app::stage::cluster::view::lines::line_width;
+use crate::order::Order;
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 
@@ -166,7 +167,7 @@ fn boundaries(logs: &dyn Logs, end: u64) -> (Vec<u64>, Vec<u64>) {
     }
     let mut state_changes: Vec<_> = state_changes.into_iter().collect();
     // The earliest divergence matters most. In the other ranks, the latest offset does.
-    state_changes.sort_by_key(|&(rank, offset)| (rank, if rank == 0 { offset } else { end - offset }));
+    state_changes.order_by_key(|&(rank, offset)| (rank, if rank == 0 { offset } else { end - offset }));
     (state_changes.into_iter().map(|(_, offset)| offset).collect(), term_changes.into_iter().rev().collect())
 }
 

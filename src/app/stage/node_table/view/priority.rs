@@ -2,6 +2,7 @@
 
 use super::columns::text_rem;
 use super::variables::{Variable, fits_change};
+use crate::order::Order;
 
 /// Without a reason to prefer others, these variables stay in view, the most important first.
 const USUAL_KEYS: [&str; 9] = [
@@ -35,7 +36,7 @@ pub fn bring_into_view(
     column_rem: &dyn Fn(&(&str, Variable)) -> f64,
 ) -> f64 {
     let mut ranking: Vec<usize> = (0..variables.len()).collect();
-    ranking.sort_by_key(|&index| {
+    ranking.order_by_key(|&index| {
         let (key, variable) = &variables[index];
         // A key occurs again for each stale leader.
         let is_repeated = variables[..index].iter().any(|(earlier_key, _)| earlier_key == key);

@@ -13,6 +13,7 @@ use crate::explain::leaders;
 use crate::label;
 use crate::lesson::StoryPlace;
 use crate::lesson::story::{self, BID_LATENCY_US, Bid, Bidder, Flaw, Status, Vocabulary, bids, is_saved, receipts};
+use crate::order::Order;
 use crate::raft::{ReplicaId, Traffic};
 use crate::session::Session;
 use crate::sim::{Sim, TraceEventKind, client_id};
@@ -53,13 +54,13 @@ pub fn bidding_obstacle(session: &Session, bidder: Bidder, vocabulary: Vocabular
 /// As many receipts as fit, in their order. Broken promises take precedence, and then the latest.
 fn most_important_receipts(receipts: Vec<Receipt>) -> Vec<Receipt> {
     let mut ranked_receipts: Vec<_> = receipts.into_iter().enumerate().rev().collect();
-    ranked_receipts.sort_by_key(|(_, receipt)| receipt.state != ReceiptState::Broken);
+    ranked_receipts.order_by_key(|(_, receipt)| receipt.state != ReceiptState::Broken);
     let mut free_lines = RECEIPT_LINES_MAX;
     // Keep each receipt that still fits, and deduct its lines.
     ranked_receipts.retain(|(_, receipt)| {
         free_lines.checked_sub(receipt.lines.len()).map(|remaining_lines| free_lines = remaining_lines).is_some()
     });
-    ranked_receipts.sort_by_key(|&(index, _)| index);
+    ranked_receipts.order_by_key(|&(index, _)| index);
     ranked_receipts.into_iter().map(|(_, receipt)| receipt).collect()
 }
 

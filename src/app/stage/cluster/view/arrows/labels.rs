@@ -12,6 +12,7 @@ use crate::app::stage::cluster::view::narrated::{Emphasis, NarratedMessages};
 use crate::app::stage::cluster::view::placement::{Point, Rect, TEXT_REM, distance, float, interpolate};
 use crate::app::stage::cluster::view::scene::Scene;
 use crate::app::stage::cluster::view::space::Space;
+use crate::order::Order;
 use crate::raft::ReplicaId;
 use crate::report::rpc::MessageId;
 use crate::sim::{FlightName, client_number};
@@ -210,7 +211,7 @@ pub(super) fn add_labels(
         std::cmp::Reverse((flight.held.is_none(), !is_routine, flight.flight_us.0, order))
     });
     let Some(&(current_index, ..)) = messages.first() else { return };
-    messages.sort_by_key(|(_, flight, text)| (!is_chosen(flight), text.wall.is_none()));
+    messages.order_by_key(|(_, flight, text)| (!is_chosen(flight), text.wall.is_none()));
     let mut shown_texts = Vec::new();
     for (index, flight, text) in &messages {
         // Only its words show that a message is held, or why it passes through a wall.

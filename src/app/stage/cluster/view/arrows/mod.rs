@@ -21,6 +21,7 @@ use super::messages::Flight;
 use super::narrated::Emphasis;
 use super::scene::Scene;
 use super::space::Space;
+use crate::order::Order;
 use crate::raft::ReplicaId;
 use arrow::key;
 use labels::Attention;
@@ -81,7 +82,7 @@ impl Arrows {
         let mut drawn_flights = Vec::new();
         for (link, mut flights) in flights_by_link {
             // If the lanes run out, faded and lost messages are omitted first, and then routine ones such as heartbeats.
-            flights.sort_by_key(|flight| {
+            flights.order_by_key(|flight| {
                 (details.attention.emphasis(flight) == Emphasis::Faded, flight.lost.is_some(), flight.is_routine)
             });
             let ranked_flights = (0..LANES).zip(flights);
@@ -89,7 +90,7 @@ impl Arrows {
                 .extend(ranked_flights.map(|(rank, flight)| (rank, link, flight, previous_by_key.get(&key(flight)))));
         }
         // Arrows keep their lanes. Then each direction gets one before any gets a second.
-        drawn_flights.sort_by_key(|&(rank, .., previous_arrow)| (previous_arrow.is_none(), rank));
+        drawn_flights.order_by_key(|&(rank, .., previous_arrow)| (previous_arrow.is_none(), rank));
         let mut taken_lanes = BTreeSet::new();
         let mut arrows: Vec<_> = drawn_flights
             .into_iter()
@@ -107,7 +108,7 @@ impl Arrows {
                 Some(arrow)
             })
             .collect();
-        arrows.sort_by_key(Arrow::key);
+        arrows.order_by_key(Arrow::key);
         let unplaced_count = message_count - arrows.len();
         let space = Space::before_labels(scene, layout, unplaced_count);
         if scene.nodes.len() <= DETAILED_NODES_MAX {

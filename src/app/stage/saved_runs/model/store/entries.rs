@@ -12,6 +12,7 @@
 use crate::app::common::model::checksum::checksum;
 use crate::app::common::model::environment::PageEnvironment;
 use crate::document::encoded_run::EncodedRun;
+use crate::order::Order;
 use serde::{Deserialize, Serialize};
 use std::cmp::Reverse;
 
@@ -100,7 +101,7 @@ impl Entries {
     /// Reads all entries, and adds the legacy links that none of them supersedes.
     pub(super) fn read(environment: &dyn PageEnvironment) -> Self {
         let mut newest_first: Vec<Entry> = environment.items().into_iter().filter_map(Entry::parse).collect();
-        newest_first.sort_by_key(|entry| (Reverse(entry.sequence), entry.id.clone()));
+        newest_first.order_by_key(|entry| (Reverse(entry.sequence), entry.id.clone()));
         let mirror_link = environment.item(LEGACY_RUN_KEY).unwrap_or_default();
         let (mirror_checksum, mirror_id) = (checksum(&mirror_link), legacy_id(&mirror_link));
         let is_mirror_only_copy = !mirror_link.is_empty()

@@ -17,10 +17,11 @@ impl RunContext<'_> {
         self.view_state.linked_overlay == Overlay::NextLeader
     }
 
-    /// Whether the run is at or before a question whose answer the reader has not asked for.
+    /// Whether the run is at or before a question whose answer the reader has neither chosen nor asked for.
     fn is_before_answer(&self) -> bool {
         let Some((session, question)) = self.session.zip(self.asked_question()) else { return false };
         self.is_asking()
+            && self.lesson_player.answer().is_none()
             && session.position() <= question.position
             && self.view_state.question_ending.is_some_and(|ending| !ending.is_revealed)
     }

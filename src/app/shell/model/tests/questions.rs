@@ -303,7 +303,8 @@ fn a_write_that_is_in_no_log_yet_ends_at_its_commit() {
 #[test]
 fn an_answer_reports_the_fate_that_a_write_has_in_the_rest_of_the_run() {
     let mut fates = BTreeSet::new();
-    for seed in seeds(300) {
+    let cut_off_candidate_seed = 66;
+    for seed in seeds(300).chain([cut_off_candidate_seed]) {
         let mut session = faulty_run(seed);
         let is_open = |sim: &Sim, value| is_stored(sim, value) && !has_write(sim.committed_log(), value);
         let open: Vec<u64> = (0..ROUNDS).filter(|&value| is_open(session.sim(), value)).collect();
@@ -323,6 +324,10 @@ fn an_answer_reports_the_fate_that_a_write_has_in_the_rest_of_the_run() {
             } else if explanation.starts_with("The others still") {
                 let knows_leader = |id| end.status(id).is_some_and(|status| status.leader.is_some());
                 assert!(verdict.ends_with("pre-vote.") && end.ids().any(knows_leader), "{case}");
+            } else if explanation.starts_with("It cannot reach a majority") {
+                let candidate = end.ids().find(|id| node == format!("Node {}", id.0 + 1)).unwrap();
+                let is_near = |&id: &ReplicaId| end.replica(id).is_some() && !end.groups().are_apart(candidate, id);
+                assert!(end.ids().filter(is_near).count() * 2 <= end.ids().count(), "{case}");
             } else {
                 assert!(explanation.starts_with(node), "{case}");
             }

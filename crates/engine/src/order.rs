@@ -1,6 +1,6 @@
 //! One stable sort for all code that is not on a hot path.
 //!
-//! The standard sorts are compiled anew for every element type and closure, and the page downloads each copy. These
+//! A standard sort is compiled again for every element type and closure, and the page downloads each copy. These
 //! methods give the same order, but share one copy that sorts indexes.
 
 use std::cmp::Ordering;

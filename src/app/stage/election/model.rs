@@ -133,7 +133,7 @@ impl ElectionInput {
     }
 }
 
-/// Whether *Undo* reverses an edit. Otherwise it takes back one step, because a link has no undo history, and the user
+/// Whether *Undo* reverses an edit. Otherwise it goes back one step, because a link has no undo history, and the user
 /// may be looking at an earlier step than the newest.
 fn reverses_edit(session: &Session) -> bool {
     !session.has_future() && matches!(session.next_undoing(), Some(Undoing::Reverse(_)))

@@ -2,8 +2,9 @@
 
 use crate::browsers::{node_test, nodejs};
 use crate::build::{quick_site, release_site};
+use crate::native::{cargo_for_product, cargo_test};
 use crate::process::{run, step, target_dir};
-use crate::test::{cargo_for_product, cargo_test, cargo_test_crates};
+use crate::test::cargo_test_crates;
 use crate::tools::require_nodejs;
 use crate::{format, go};
 use anyhow::Result;

@@ -13,6 +13,7 @@ mod failures;
 mod fix;
 mod format;
 mod go;
+mod native;
 mod process;
 mod release;
 mod serve;

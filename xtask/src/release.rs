@@ -16,16 +16,21 @@ const CRATES: [&str; 6] =
 
 /// Builds `release/`, runs `release_checks` and `exhaustive_tests`, and tests that the packages install.
 pub(crate) fn release_dir(
+    build_tests: impl FnOnce() -> Result<()> + Send,
     release_checks: impl FnOnce() -> Result<()>,
     exhaustive_tests: impl FnOnce() -> Result<()>,
 ) -> Result<()> {
     let changelog = fs_err::read_to_string(root().join("CHANGELOG.md"))?;
     let has_section = changelog.lines().any(|line| line.starts_with(&format!("## {VERSION} ")));
     ensure!(has_section, "CHANGELOG.md has no section \"## {VERSION} (date)\"");
-    release_site(/* base_url */ None)?;
-    package(/* quick */ false)?;
-    // The checks compare the release build with the quick one.
-    quick_site()?;
+    let build_wasm = || {
+        release_site(/* base_url */ None)?;
+        package(/* quick */ false)?;
+        // The checks compare the release build with the quick one.
+        quick_site().map(drop)
+    };
+    // Linking the wasm uses only one core.
+    in_parallel(build_wasm, build_tests)?;
     // Lighthouse measures time, so nothing is compiled beside these checks.
     release_checks()?;
     in_parallel(exhaustive_tests, || build_packages().and_then(|()| test_install(None)))?;

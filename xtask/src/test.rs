@@ -4,6 +4,10 @@ use crate::browsers::{CHROME, CHROMEDRIVER, node_test, set_up_other_browsers};
 use crate::build::{package, quick_site, release_site, site_dir};
 use crate::failures::{repeatable, run_node_tests, run_rust_tests};
 use crate::go::GO;
+use crate::native::{
+    CI_SEEDS, SEEDS_VARIABLE, all_seeds, build_all_native_tests, cargo_test, quick_native_tests, test_all_seeds,
+    test_in_real_time,
+};
 use crate::process::{cargo, combine_results, in_parallel, low_priority, root, run, step};
 use crate::release::{INSTALL_TESTS, build_packages, release_dir, test_install};
 use crate::toolchain::require_wasm_target;
@@ -11,7 +15,6 @@ use crate::tools::{require_nodejs, search_path_with, wasm_bindgen};
 use anyhow::{Result, ensure};
 use clap::{Args, ValueEnum};
 use raftwerk_site::TARGET;
-use std::ffi::OsString;
 use std::process::{Command, Stdio};
 use std::{env, thread};
 
@@ -19,25 +22,12 @@ use std::{env, thread};
 /// every test is in one of them.
 const QUICK_TESTS: &str = r"\[quick\]";
 
-/// The targets in `tests/` and `cli/tests` that the quick tier compiles, besides the unit tests.
-const QUICK_TARGETS: [&str; 4] = ["app", "cli", "engine", "formats"];
-
-/// The modules of native tests that take seconds even with a sample of their cases. The quick tier skips them.
-const SLOW_MODULES: [&str; 7] =
-    ["audit::", "hunt::", "live::", "trace::", "picture_tests::", "search::tests::", "what_if::model::tests::"];
-
-/// The modules of native tests that use real threads and timers, and could miss their deadlines at a low priority.
-const REAL_TIME_MODULES: [&str; 2] = ["executors::", "live::"];
-
 const TEST_FILE_SUFFIX: &str = ".test.mjs";
 /// The Node.js tests of both tiers.
 const E2E_DIRECTORIES: [&str; 3] = ["tests/benchmarks", "tests/e2e", "tests/package"];
 const HOSTING_TESTS: &str = "tests/install/hosting.test.mjs";
 /// These files sample their own cases, unless `RAFTWERK_LAYOUT` is `all`.
 const LAYOUT_TESTS: [&str; 2] = ["tests/e2e/layout.test.mjs", "tests/e2e/layout-screens.test.mjs"];
-
-/// The environment variable that sets how many seeds the randomised tests try. See `tests/common/seeds.rs`.
-const SEEDS_VARIABLE: &str = "RAFTWERK_SEEDS";
 
 #[derive(Args, Default)]
 pub(crate) struct Options {
@@ -161,12 +151,13 @@ fn full_tier(options: &Options) -> Result<()> {
     combine_results([long_tests_result, test_in_real_time(), in_parallel(test_recorder, test_web)])
 }
 
-/// Builds a release, and tests it with every layout case and all seeds.
+/// Builds a release, and tests it with every layout case and all seeds. `.ci/run` has tried all seeds of the crates.
 pub(crate) fn release() -> Result<()> {
     let everything = Options::default();
     release_dir(
+        build_all_native_tests,
         || release_checks(&everything).and_then(|()| test_in_real_time()),
-        || combine_results([every_layout_case(&everything), test_all_seeds(), test_crates(&[])]),
+        || combine_results([every_layout_case(&everything), test_all_seeds()]),
     )
 }
 
@@ -198,46 +189,6 @@ fn every_layout_case(options: &Options) -> Result<()> {
     step("every layout case", || run_node_tests("test e2e --release", &mut node_command, &paths))
 }
 
-/// A Cargo command for the product's crates. Every caller selects the same packages, so that they share one build.
-pub(crate) fn cargo_for_product(subcommand: &str) -> Command {
-    let mut command = cargo();
-    command.args([subcommand, "--quiet", "--no-default-features"]);
-    command.args(["--package", "raftwerk", "--package", "raftwerk-cli", "--package", "raftwerk-course"]);
-    command
-}
-
-pub(crate) fn cargo_test() -> Command {
-    let mut command = cargo_for_product("test");
-    command.arg("--no-fail-fast");
-    command
-}
-
-fn quick_native_tests() -> Result<()> {
-    let targets = QUICK_TARGETS.map(|name| format!("--test={name}"));
-    let skipped = SLOW_MODULES.map(|module| format!("--skip={module}"));
-    step("building the native tests", || run(cargo_test().arg("--lib").args(&targets).arg("--no-run")))?;
-    step("native tests", || {
-        run_rust_tests("test native", cargo_test().arg("--lib").args(&targets).arg("--").args(skipped))
-    })
-}
-
-/// The native tests that can run beside anything else. [`test_in_real_time`] runs the rest.
-fn test_all_seeds() -> Result<()> {
-    let mut command = low_priority(cargo_test());
-    command.env(SEEDS_VARIABLE, all_seeds()).arg("--").args(REAL_TIME_MODULES.map(|module| format!("--skip={module}")));
-    step("native tests, every case", || run_rust_tests("test native", &mut command))
-}
-
-fn test_in_real_time() -> Result<()> {
-    let mut command = cargo_test();
-    command.env(SEEDS_VARIABLE, all_seeds()).arg("--").args(REAL_TIME_MODULES);
-    step("native tests in real time", || run_rust_tests("test native", &mut command))
-}
-
-fn all_seeds() -> OsString {
-    env::var_os(SEEDS_VARIABLE).unwrap_or_else(|| "full".into())
-}
-
 /// The unit tests of the library crates, and the comparisons with raft-rs. They need a build of their own.
 pub(crate) fn cargo_test_crates() -> Command {
     let packages = ["raftwerk-core", "raftwerk-engine", "raftwerk-raft-rs", "raftwerk-trace"];
@@ -250,7 +201,7 @@ pub(crate) fn cargo_test_crates() -> Command {
 fn test_crates(names: &[String]) -> Result<()> {
     let mut libraries = low_priority(cargo_test_crates());
     // These tests are written for all their seeds, so they keep them in `.ci/run` too.
-    libraries.env(SEEDS_VARIABLE, if all_seeds() == "tenth" { "full".into() } else { all_seeds() });
+    libraries.env(SEEDS_VARIABLE, if all_seeds() == CI_SEEDS { "full".into() } else { all_seeds() });
     // Selected together, these two reuse the dependencies of the running xtask.
     let mut tools = low_priority(cargo());
     tools.args(["test", "--quiet", "--no-fail-fast", "-p", "xtask", "-p", "raftwerk-site"]);

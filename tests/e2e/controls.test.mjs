@@ -151,18 +151,6 @@ test("clients are added with their options, write once and steadily, and say wha
   await it.done();
 });
 
-test("successive writes are x = 1 and x = 2", async () => {
-  const it = await open(browser, server.address);
-  const { page } = it;
-  const leader = await elect(page);
-  await act(page, leader, /^Write here/);
-  await act(page, leader, /^Write here/);
-  await button(page, "Protocol").click();
-  const row = page.getByRole("table", { name: "Logs" }).getByRole("row").nth(leader);
-  assert.match(await row.textContent(), /x=1.*x=2/);
-  await it.done();
-});
-
 test("a crash planned for a time comes at that time, is in the link, and can be taken back", async () => {
   const it = await open(browser, server.address);
   const { page } = it;
@@ -477,10 +465,7 @@ test("a search finds a violation, shrinks the run, opens it, and can be stopped"
   await it.done();
 });
 
-test("figure 7 has the paper's names, and figure 8 says why an entry that three have is not committed", async () => {
-  const it = await open(browser, scenario("figure-7"));
-  assert.deepEqual((await names(it.page)).map((name) => name.split(",")[0]).sort(), ["L", "a", "b", "c", "d", "e", "f"]);
-  await it.done();
+test("figure 8 says why an entry that three have is not committed", async () => {
   const other = await open(browser, scenario("figure-8d"));
   const { page } = other;
   let isSaid = false;
@@ -494,19 +479,6 @@ test("figure 7 has the paper's names, and figure 8 says why an entry that three 
   for (let i = 0; i < 300 && !/A majority has/.test(await why.textContent()); i += 1) await stepEvent(page);
   assert.match(await why.textContent(), /A majority has entry 2, which is from an earlier term/);
   await other.done();
-});
-
-test("KRaft speaks of epochs, observers and fetches; a leader hands over when it shuts down", async () => {
-  const it = await open(browser, scenario("kraft"));
-  const { page } = it;
-  assert.match((await names(page))[0], /epoch 0$/);
-  const leader = await elect(page);
-  assert.match((await leaders(page))[0], /epoch 1$/);
-  const inside = await details(page, leader);
-  await button(inside, "Shut down").click();
-  await ask(page, "play");
-  await until(page, "another leader", async () => (await leaders(page)).some((name) => !name.startsWith(`Node ${leader},`)));
-  await it.done();
 });
 
 test("the choices are kept: dark, still, and the view", async () => {

@@ -14,18 +14,12 @@ import { Simulation } from "../../pkg/node.js";
 
 const { server, browser } = await startSite();
 
-const golden = readFileSync(new URL("../golden/links.txt", import.meta.url), "utf8").split("\n").filter((line) => line && !line.startsWith("#")).map((line) => {
-  const [name, link, ...all] = line.split(" ");
-  return { name, link, digests: all.join(" ") };
-});
 const classic = (more = {}) => ({ format: 1, protocol: { classic: {} }, ...more });
 const fragment = (scenario, events = 0) => {
   const run = new Simulation(scenario);
   if (events > 0) run.run({ maxEvents: events });
   return run.link("").slice(1);
 };
-/** Three digests of a simulation's present moment. */
-const digests = (simulation) => { const { state, protocol, run } = simulation.digest(); return `${state} ${protocol} ${run}`; };
 const says = (page) => page.getByRole("alert").getByRole("heading").textContent();
 const goTo = (page, hash) => page.evaluate((it) => { location.hash = it; }, hash);
 const at = (page, events) => until(page, `event ${events}`, async () => { const { position: here } = await ask(page, "state"); return Number(here) === events; });
@@ -89,28 +83,15 @@ test("what a mail or a chat adds behind a link does no harm; anything else does 
   await it.done();
 });
 
-test("every link opens without a warning, to the same run; with a slash, a file's name or neither before the #", async () => {
-  const it = await open(browser, server.address);
-  const { page } = it;
-  const scenarios = ["newcomer", "kraft", "figure-7", "figure-8d"].map((name) => ({ name, link: readFileSync(new URL(`../../scenarios/${name}.link`, import.meta.url), "utf8") }));
-  assert.ok(golden.length > 70);
-  for (const { name, link, digests: expected } of [...scenarios, ...golden]) {
-    await goTo(page, link);
-    const run = Simulation.fromLink(link);
-    const own = run.link("").slice(1);
-    await until(page, name, async () => await moment(page) === own);
-    if (expected) assert.equal(digests(own === link ? run : Simulation.fromLink(own)), expected, name);
-    assert.equal(await page.locator(".notice").count(), 0, name);
-  }
-  await it.done();
-  const { link } = golden[0];
+test("a link opens with a slash, a file's name or neither before the #", async () => {
+  const link = fragment(classic({ seed: "5" }), 12);
   for (const path of ["", "index.html", "?utm_source=mail"]) {
     const other = await open(browser, `${server.address}${path}#${link}`);
-    assert.equal(await moment(other.page), Simulation.fromLink(link).link("").slice(1), path);
+    assert.equal(await moment(other.page), link, path);
     await other.done();
   }
   const bare = await open(browser, `${server.address.slice(0, -1)}#${link}`);
-  assert.equal(await moment(bare.page), Simulation.fromLink(link).link("").slice(1));
+  assert.equal(await moment(bare.page), link);
   await bare.done();
 });
 

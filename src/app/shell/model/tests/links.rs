@@ -1,7 +1,7 @@
 //! Links as they arrive: cut off, escaped by a relay, or with a sentence behind them. `tests/e2e/links.test.mjs` opens
 //! one of each kind in a browser.
 
-use super::tab::{BrowserTab, run_link};
+use super::tab::{BrowserTab, prepared_link, run_link};
 use crate::app::shell::model::message::PageMsg;
 use crate::app::stage::saved_runs::model::current;
 use crate::raft::Family;
@@ -90,5 +90,23 @@ fn a_fragment_that_does_not_decode_is_an_error_and_an_empty_one_is_the_start() {
 fn a_link_to_a_lesson_chapter_or_variant_that_does_not_exist_says_so() {
     for lesson in ["no-such", "two-leaders&chapter=99", "two-leaders&variant=x", "../index.html"] {
         assert_eq!(BrowserTab::open(&format!("?lesson={lesson}")).page().notice, Some(Notice::NoLesson), "{lesson}");
+    }
+}
+
+#[test]
+fn every_released_link_and_every_prepared_scenario_opens_at_its_moment_without_a_warning() {
+    let lines = include_str!("../../../../../tests/golden/links.txt").lines().filter(|line| !line.starts_with('#'));
+    let mut links: Vec<_> = lines.filter_map(|line| Some(line.split(' ').nth(1)?.to_owned())).collect();
+    assert!(links.len() > 70);
+    links.extend(["newcomer", "kraft", "figure-7", "figure-8d"].map(prepared_link));
+    let mut tab = BrowserTab::sandbox();
+    for link in links {
+        enter(&mut tab, &link);
+        let expected = Session::from_run(Run::from_link(&link).unwrap().unwrap()).unwrap();
+        assert_eq!(
+            (tab.page().session().unwrap().digests(), &tab.page().notice),
+            (expected.digests(), &None),
+            "{link}"
+        );
     }
 }

@@ -265,3 +265,8 @@ impl Random {
 
 pub const PLACES: [Place; 6] =
     [Place::Lessons, Place::Sandbox, Place::Practice, Place::WhatIf, Place::Logs, Place::Help];
+
+/// The link of a scenario in `scenarios/`.
+pub fn prepared_link(name: &str) -> String {
+    std::fs::read_to_string(format!("scenarios/{name}.link")).unwrap()
+}

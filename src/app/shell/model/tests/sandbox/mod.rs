@@ -20,6 +20,7 @@ mod notes;
 mod obstacles;
 mod options;
 mod paper;
+mod prepared;
 mod reader;
 mod reasons;
 mod repeating;

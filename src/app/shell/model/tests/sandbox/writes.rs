@@ -116,3 +116,12 @@ fn in_random_runs_the_client_knows_what_its_leader_could_tell_it() {
     }
     assert_eq!(Vec::from_iter(seen_statuses), ["no answer", "saved", "waiting"]);
 }
+
+#[test]
+fn successive_writes_at_a_node_have_the_values_1_and_2() {
+    let mut sandbox = Sandbox::elected(Family::Classic);
+    for _ in 0..2 {
+        sandbox.use_card(Selected::Node(ReplicaId(0)), "Write here");
+    }
+    assert_eq!(sandbox.values(1), [1, 2]);
+}

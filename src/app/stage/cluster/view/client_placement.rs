@@ -82,8 +82,10 @@ fn node_centres(
     // Stretch the circle, so that its top is at the first node, the lowest node is at `lowest_y`, and the ends of the
     // arc are `half_width` from the middle.
     let arc_height = arc_points.iter().map(|&(_, y)| y + 1.0).fold(0.0, f64::max);
-    let half_width =
-        (middle_x - outline - if has_notes_below { rem } else { notes_width }).min(float(node_count) * 1.15 * radius);
+    // In a very narrow picture, the notes give up their room so that the nodes stay apart.
+    let half_width = (middle_x - outline - if has_notes_below { rem } else { notes_width })
+        .max(0.7 * float(node_count - 1) * outline)
+        .min(float(node_count) * 1.15 * radius);
     let lower_centres = arc_points.iter().map(|(x, y)| {
         (middle_x + half_width * x / arc_points[0].0, top_node_y + (lowest_y - top_node_y) * (y + 1.0) / arc_height)
     });
@@ -247,5 +249,12 @@ mod tests {
                 }
             }
         }
+    }
+
+    #[test]
+    fn three_nodes_stay_apart_on_a_small_phone_that_lies_on_its_side() {
+        let area = StageArea { width: 210.0, height: 230.0, rem: 16.0, has_client: true };
+        let (_, Placement { centres, radius, .. }) = ClientPlacement::arrange(3, &area);
+        assert!(distance(centres[1], centres[2]) > 2.0 * node_measures(radius, area.rem).timer_radius);
     }
 }

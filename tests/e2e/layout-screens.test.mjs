@@ -1,4 +1,4 @@
-// Checks the layout of every screen and panel on three devices, and of exported slides. See layout-cases.mjs for the sample.
+// Checks the layout of every screen and panel on four devices, and of exported slides. See layout-cases.mjs for the sample.
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
@@ -13,7 +13,18 @@ const DEVICES = {
   laptop: { viewport: { width: 1366, height: 650 } },
   tablet: { viewport: { width: 820, height: 1180 }, hasTouch: true },
   phone: { viewport: { width: 390, height: 664 }, hasTouch: true },
+  "short phone": { viewport: { width: 375, height: 548 }, hasTouch: true },
 };
+
+/** A short phone may have to scroll to each of the things that other devices show at once. */
+async function findFaultsWhileScrolling(page, inView) {
+  const faults = await findFaults(page, { minSize: 12, inView: [] });
+  for (const selector of inView) {
+    await page.locator(selector).evaluateAll((all) => all.forEach((element) => element.scrollIntoView({ block: "nearest" })));
+    faults.push(...await findFaults(page, { minSize: 12, inView: [selector] }));
+  }
+  return [...new Set(faults)];
+}
 
 async function saveShot(page, name) {
   if (process.env.RAFTWERK_SHOTS) await page.screenshot({ path: `${process.env.RAFTWERK_SHOTS}/${name.replace(/\W+/g, "_")}.png` });
@@ -27,7 +38,9 @@ for (const [name, screen] of Object.entries(SCREENS)) {
       const page = await visit(t, screen.url, options);
       await openScreen(page, screen);
       const evidence = screen.keepsLogs && device === "tablet" ? [".node .body", ".node-table tbody th"] : [];
-      const faults = await findFaults(page, { minSize: 12, inView: [...screen.inView, ...evidence] });
+      const faults = device === "short phone"
+        ? await findFaultsWhileScrolling(page, screen.inView)
+        : await findFaults(page, { minSize: 12, inView: [...screen.inView, ...evidence] });
       await saveShot(page, label);
       assertLayout(label, faults);
     });

@@ -178,7 +178,7 @@ for (const lang of ["en", "zh"]) {
   }
 
   const SCREENS = {
-    page: ["", 12, [LAPTOP, PHONE, { width: 1920, height: 1080 }, TABLET, { width: 320, height: 568 }, { width: 683, height: 325 }]],
+    page: ["", 12, [LAPTOP, PHONE, { width: 1920, height: 1080 }, TABLET, { width: 375, height: 548 }, { width: 320, height: 568 }, { width: 683, height: 325 }]],
     embed: ["&embed", 12, [{ width: 640, height: 400 }]],
     presentation: ["&projector", 16, [{ width: 1024, height: 768 }]],
   };

@@ -5,6 +5,7 @@
 
 use super::design::Preset;
 use super::trial::Trial;
+use crate::order::Order;
 use serde::Serialize;
 
 /// A quantity that is measured in each trial.
@@ -65,7 +66,7 @@ pub fn ranked(trials: &[Trial], measure: Measure) -> Vec<(u32, Option<f64>)> {
         .filter(|(_, trial)| trial.is_limited || measure.of(trial).is_some())
         .map(|(trial_number, trial)| (trial_number, measure.of(trial)))
         .collect();
-    ranked_values.sort_by(|(_, left_value), (_, right_value)| {
+    ranked_values.order_by(|(_, left_value), (_, right_value)| {
         left_value.unwrap_or(f64::INFINITY).total_cmp(&right_value.unwrap_or(f64::INFINITY))
     });
     ranked_values

@@ -5,6 +5,7 @@ use super::election::Cause;
 use crate::calls::{CallStage, Calls, stage_and_message};
 use crate::import::Trace;
 use crate::line::{EventKind, Kind};
+use raftwerk_engine::order::Order;
 use raftwerk_engine::raft::ReplicaId;
 
 /// A request that has not arrived after this time is lost.
@@ -77,7 +78,7 @@ pub(super) fn leadership_end(
             node_departures.iter().flatten().min_by_key(|(event_position, _)| *event_position)
         })
         .collect();
-    departures.sort_by_key(|(event_position, _)| *event_position);
+    departures.order_by_key(|(event_position, _)| *event_position);
     // The leader loses its majority when half of the nodes, rounded up, have left: the third of five, for example.
     let majority_loss = departures.get(departures_by_node.len().div_ceil(2) - 1).map(|&&departure| departure);
     // A tester that stops all nodes may begin with the followers. If the leader's own end follows without a message in

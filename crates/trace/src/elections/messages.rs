@@ -7,6 +7,7 @@ use crate::calls::{CallStage, Calls, stage_and_message};
 use crate::format::Format;
 use crate::import::Trace;
 use crate::line::{Event, EventKind, Kind};
+use raftwerk_engine::order::Order;
 use raftwerk_engine::raft::{ReplicaId, RoleKind};
 use std::collections::BTreeSet;
 use std::ops::Range;
@@ -47,7 +48,7 @@ fn last_majority_contact(trace: &Trace, leader: ReplicaId, term: u32, window: Ra
         }
     }
     // Besides itself, the leader needs half of the nodes, rounded down. Of five, the second latest contact decides.
-    last_accepted.sort();
+    last_accepted.order();
     last_accepted[node_count - (node_count / 2).max(1)]
 }
 

@@ -21,6 +21,7 @@ use super::victories::Victory;
 use crate::activity::TIMEOUT_MAX_US;
 use crate::format::Format;
 use crate::line::{Event, EventKind, Note};
+use raftwerk_engine::order::Order;
 use raftwerk_engine::raft::{ReplicaId, ReplicaSet, RoleKind};
 
 /// The facts that one node's own lines prove at the end of an outage.
@@ -301,7 +302,7 @@ impl<'a> Outage<'a> {
             Some(Interval { from, to: if absence.has_stopped { self.explanation.event } else { absence.last_event } })
         };
         let mut periods: Vec<_> = self.voters().filter_map(period).collect();
-        periods.sort_by_key(|period| period.to);
+        periods.order_by_key(|period| period.to);
         let latest_periods = &periods[periods.len().checked_sub(self.evidence.electorate.blocking_size)?..];
         let (from, to) = (latest_periods.iter().map(|period| period.from).max()?, latest_periods[0].to);
         (from < to).then_some(Interval { from, to })
@@ -336,7 +337,7 @@ impl<'a> Outage<'a> {
             (absence.has_later_term || trace_index.covers(node, left_at, to)).then_some(left_at)
         };
         let mut departures: Vec<_> = self.voters().filter_map(left).collect();
-        departures.sort();
+        departures.order();
         departures.get(self.evidence.electorate.blocking_size.checked_sub(1)?).copied()
     }
 

@@ -7,6 +7,7 @@ use crate::import::Trace;
 use crate::leaderless::IDLE_MIN_US;
 use crate::line::{EventKind, Note};
 use crate::violation::{Hint, Stall};
+use raftwerk_engine::order::Order;
 use raftwerk_engine::raft::{ReplicaId, RoleKind};
 
 /// The most hints. The longest searches are kept.
@@ -79,7 +80,7 @@ pub(crate) fn search_hints(trace: &Trace, elections: &[Election]) -> Vec<Hint> {
     for node in trace_index.nodes.iter() {
         hints.extend(searches(&trace_index, node).into_iter().flat_map(|search| hints_about(node, search)));
     }
-    hints.sort_by_key(|hint| std::cmp::Reverse(length_us(&hint.events)));
+    hints.order_by_key(|hint| std::cmp::Reverse(length_us(&hint.events)));
     hints.truncate(HINTS_MAX);
     hints
 }

@@ -6,7 +6,7 @@
 import { existsSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { button, go, importFile, launch, open, serve, site, whatIf } from "../e2e/browser.mjs";
+import { button, go, importFile, launch, node, open, serve, site, whatIf } from "../e2e/browser.mjs";
 import { gradeClass } from "../e2e/grading.mjs";
 import { execute } from "../e2e/programs.mjs";
 import { download, openShare } from "../e2e/visitor.mjs";
@@ -113,6 +113,23 @@ async function askWhyWithoutLeader(page) {
   await page.locator("[aria-busy=false] .chain").waitFor();
 }
 
+async function showQuestionField(page) {
+  await useOnLeader("Crash")(page);
+  await button(page, "Share").click();
+  await page.locator("#question").waitFor();
+}
+
+async function previewAnswer(page) {
+  await page.locator("#question").fill("Who leads next?");
+  await page.locator(".answer-preview").waitFor();
+}
+
+/** Each timeout leaves four more requests in flight. */
+async function contestByHand(page, { scale }) {
+  await page.goto(new URL("?election", page.url()).href);
+  for (let timeout = 0; timeout < 2 * scale; timeout += 1) await node(page, timeout % 5 + 1).press("Enter");
+}
+
 async function prepareExperiment(page, { scale }) {
   await whatIf(page, "Experiment");
   await button(page, "More options").click();
@@ -144,6 +161,9 @@ const FEATURES = {
   "page: who can become leader": inPage(askWhyWithoutLeader, pressUntil((page) => button(page, "Who can become leader?"), ".outcomes li")),
   "page: partition": inPage(useOnLeader("Partition"), pressUntil((page) => button(page, "Split"), ".stage .partition")),
   "page: Share": inPage(nothing, pressUntil((page) => page.locator(".header .share"), "#link")),
+  "page: preview a question's answer": inPage(showQuestionField, previewAnswer),
+  "page: deliver a message by hand": inPage(contestByHand, pressUntil((page) => page.locator("footer .forward"), ".past-steps li")),
+  "page: executor tab": inPage((page) => button(page, "Protocol").click(), pressUntil((page) => button(page, "Executor"), ".task-queue")),
   "page: compare with KRaft": inPage(openSetUp, pressUntil(menuItem("Compare with KRaft"), ".difference")),
   "page: repeat with PreVote": inPage(openSetUp, pressUntil(menuItem("PreVote"), ".difference")),
   "page: experiment": inPage(prepareExperiment, pressUntil((page) => button(page, "Run the experiment"), "body:not(:has(progress)) .results")),

@@ -131,11 +131,22 @@ test("among 25 nodes, arrows share their paths and can still be selected", async
   assert.equal(await page.locator(".message.chosen").count(), 1);
 });
 
+/** The selectors that use `:has()` on a screen. */
+function selectorsWithHas() {
+  const folder = new URL("../../www/styles/", import.meta.url);
+  const sheets = readdirSync(folder).map((name) => readFileSync(new URL(name, folder), "utf8").replace(/^@media print \{[^]*?^\}/gm, ""));
+  return sheets.flatMap((sheet) => sheet.match(/^.*:has\(.*[{,]$/gm) ?? []);
+}
+
+// Such a rule makes Chromium restyle the page whenever any element is added or removed. Set a class instead.
+test("no :has() rule searches the whole page for a descendant", () => {
+  assert.deepEqual(selectorsWithHas().filter((it) => /(:root|^\s*body|[#.]page)(:not\([^)]*\))?:has\([^>]/.test(it)), []);
+});
+
 // Chromium shares the dependants of all :has() rules. One whose subject has no class or tag, such as `*` or
 // `:not(…)`, restyles the whole page for each new arrow.
 test("no :has() rule has a universal subject", () => {
-  const folder = new URL("../../www/styles/", import.meta.url);
-  const selectors = readdirSync(folder).flatMap((name) => readFileSync(new URL(name, folder), "utf8").match(/^.*:has\(.*[{,]$/gm) ?? []);
+  const selectors = selectorsWithHas();
   assert.ok(selectors.length > 10);
   assert.deepEqual(selectors.filter((it) => /[\s>+~](\*|:(not|first|last|nth)\S*)\s*[{,]$/.test(it)), []);
 });

@@ -13,9 +13,16 @@ export function connectAccessibility(root) {
   };
   // Yew may render in several microtasks, and moves the focus in the last. A message arrives after all of them.
   const { port1, port2 } = new MessageChannel();
-  port1.onmessage = update;
+  let isRequested = false;
+  port1.onmessage = () => {
+    isRequested = false;
+    update();
+  };
   // A quick key press can overtake that message.
   addEventListener("keydown", update, true);
   new MutationObserver(update).observe(/** @type {Element} */ (document.getElementById("update")), { subtree: true, childList: true });
-  watchPage(root, () => port2.postMessage(""));
+  watchPage(root, () => {
+    if (!isRequested) port2.postMessage("");
+    isRequested = true;
+  });
 }

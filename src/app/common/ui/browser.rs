@@ -9,7 +9,7 @@ use gloo_utils::{document, window};
 use std::sync::LazyLock;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
-use web_sys::{BeforeUnloadEvent, Storage, Window};
+use web_sys::{BeforeUnloadEvent, MediaQueryList, Storage, Window};
 
 /// The real [`PageEnvironment`]. It uses web storage, and reaches the workers through [`Bridge`] events.
 #[derive(Clone, Copy, Debug, Default)]
@@ -155,6 +155,16 @@ pub fn report_panics() {
 /// Whether a media query matches.
 pub fn matches_media(query: &str) -> bool {
     window().match_media(query).ok().flatten().is_some_and(|list| list.matches())
+}
+
+thread_local! {
+    /// Every animation frame reads this query, so it is parsed only once.
+    static REDUCED_MOTION: Option<MediaQueryList> = window().match_media("(prefers-reduced-motion: reduce)").ok().flatten();
+}
+
+/// Whether the system asks for less motion.
+pub fn prefers_reduced_motion() -> bool {
+    REDUCED_MOTION.with(|query| query.as_ref().is_some_and(MediaQueryList::matches))
 }
 
 /// The size of `1rem`, in pixels.

@@ -74,6 +74,12 @@ pub fn has_drawer(page: &Page) -> bool {
         && page.runs.progress().is_none()
 }
 
+/// Whether the chapter's card is presented to a class, so that the lecturer can hide its prose.
+pub fn can_hide_prose(page: &Page) -> bool {
+    page.preferences.is_presenting
+        && (page.context().shown_question().is_none() || page.lesson_player.course().is_some())
+}
+
 /// The current chapter, or else the narration.
 fn card_or_narration(
     page: &Page,
@@ -93,9 +99,7 @@ fn card_or_narration(
             return Some(student_question(&claim.student_id, &callbacks.page.reform(PageMsg::ContinueAsStudent)));
         }
         let assignment = card.lesson_id.as_ref().and_then(|lesson| claim_for_lesson(lesson, &Browser));
-        let can_hide_prose =
-            page.preferences.is_presenting && (run.shown_question().is_none() || page.lesson_player.course().is_some());
-        let card = if can_hide_prose { card.for_presentation(page.view_state.hides_prose) } else { card };
+        let card = if can_hide_prose(page) { card.for_presentation(page.view_state.hides_prose) } else { card };
         return Some(show_card(&card, definition, assignment.map(|(_, url)| url), &context));
     }
     // Normally the header's tab leads back to a paused lesson. Embeds and presentations need a button for that, unless

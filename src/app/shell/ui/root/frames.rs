@@ -127,7 +127,7 @@ impl Root {
     }
 
     pub(super) fn prefers_reduced_motion(&self) -> bool {
-        self.app.page().preferences.reduces_motion.or(browser::matches_media("(prefers-reduced-motion: reduce)"))
+        self.app.page().preferences.reduces_motion.or(browser::prefers_reduced_motion())
     }
 
     /// Measures the elements whose drawings depend on their size. Returns true if a size has changed.

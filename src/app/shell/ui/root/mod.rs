@@ -73,7 +73,7 @@ pub fn create_app(linked_lesson: Option<Lesson>) {
     let conditions = LoadConditions {
         is_framed: history::is_framed(),
         is_reload: history::is_reload(),
-        prefers_reduced_motion: browser::matches_media("(prefers-reduced-motion: reduce)"),
+        prefers_reduced_motion: browser::prefers_reduced_motion(),
     };
     STARTUP_APP.set(Some(App::new(history::current_entry(), conditions, linked_lesson, Box::new(Browser))));
 }
@@ -263,7 +263,9 @@ impl Component for Root {
     }
 
     fn rendered(&mut self, ctx: &Context<Self>, _first: bool) {
-        // Moving the focus and measuring each force a layout. If the arrows have been moved first, they share one.
+        // Moving the focus and measuring each force a layout. If everything else has been changed first, they share one.
+        self.main_viewport.publish_node_size();
+        self.compared_viewport.publish_node_size();
         self.animate(ctx, browser::now_ms());
         if let Some(selector) = self.focus.selector.take() {
             browser::focus_first(selector);

@@ -23,6 +23,7 @@ use crate::app::stage::node_table::ui::legend::legend;
 use crate::app::stage::node_table::ui::table::Table;
 use crate::app::stage::node_table::view::run::{TableOptions, node_table};
 use crate::app::stage::run::model::protocol_view::Pane;
+use crate::app::stage::run::model::view_state::Viewpoint;
 use crate::app::stage::steps::ui::StepList;
 use crate::app::stage::steps::view::list::fault_positions;
 use crate::app::stage::timeline::ui::bar::TimelineBar;
@@ -52,12 +53,19 @@ impl Root {
         if controls.is_by_hand || run.is_for_reader() {
             return Html::default();
         }
-        if let Some(bar) = controls.reveal_switch.and_then(|switch| viewpoint_bar(run, switch, &self.callbacks.effect))
+        if let Some(bar) = self.viewpoint_in_toolbar().and_then(|view| viewpoint_bar(run, view, &self.callbacks.effect))
         {
             return bar;
         }
         let on_protocol = self.callbacks.page.reform(PageMsg::SwitchProtocol);
         toolbar(run, source.toolbar_content(), controls, &self.callbacks.effect, &on_protocol)
+    }
+
+    /// The node's view whose switch replaces the toolbar.
+    pub(super) fn viewpoint_in_toolbar(&self) -> Option<Viewpoint> {
+        let page = self.app.page();
+        let controls = page.source().controls();
+        controls.reveal_switch.filter(|_| !controls.is_by_hand && !page.context().is_for_reader())
     }
 
     pub(super) fn cluster_view(&self) -> Html {
@@ -216,6 +224,7 @@ impl Root {
             Arrangement::Simple(Some(Pane::State)) => "docked",
             Arrangement::Simple(Some(Pane::Executor)) => "docked wide-dock with-queue",
             Arrangement::Simple(Some(Pane::Modes)) => "docked wide-dock dock-only",
+            Arrangement::Simple(Some(Pane::States)) => "docked wide-dock with-states",
             Arrangement::Simple(Some(_)) => "docked wide-dock",
             Arrangement::Tabs(pane) if replaces_ring(run, pane, self.sizes.screen_rem()) => {
                 "protocol docked tabbed dock-only always-maximised"

@@ -21,7 +21,7 @@ use crate::app::shell::ui::header::{Header, ShareTarget};
 use crate::app::shell::ui::history::is_framed;
 use crate::app::shell::ui::message::RootMsg;
 use crate::app::shell::ui::retained::Retained;
-use crate::app::shell::ui::sidebar::{Omissions, has_drawer, sidebar};
+use crate::app::shell::ui::sidebar::{Omissions, can_hide_prose, has_drawer, sidebar};
 use crate::app::stage::chapter::model::outline::outline;
 use crate::app::stage::chapter::ui::show_outline;
 use crate::app::stage::node_table::view::width::TableWidth;
@@ -67,6 +67,10 @@ impl Root {
         let has_two_runs = page.compared_run.is_some() && page.explanation().is_none();
         let is_by_hand = page.source().controls().is_by_hand;
         let has_own_grid = has_two_runs || outline.is_some();
+        let shows_all_settings =
+            page.view_state.overlay() == Overlay::NewCluster && page.panels.new_cluster.settings_draft.is_some();
+        let is_prose_hidden =
+            page.view_state.hides_prose && can_hide_prose(page) && page.lesson_player.course().is_some();
         let class = classes!(
             "page",
             has_own_grid.then_some("own-grid"),
@@ -79,6 +83,9 @@ impl Root {
             has_drawer(page).then_some("with-drawer"),
             (page.view_state.overlay() == Overlay::Walkthrough && page.compared_run.is_none()).then_some("authoring"),
             (page.view_state.overlay() == Overlay::STATE_EDITOR).then_some("setting-up"),
+            is_prose_hidden.then_some("without-prose"),
+            self.viewpoint_in_toolbar().map(|_| "with-viewpoint"),
+            shows_all_settings.then_some("all-settings"),
             page.lesson_player.has_task().then_some("with-task"),
             is_lesson_without_task.then_some("with-lesson"),
             page.view_state.question_ending.map(|_| "with-question"),

@@ -169,6 +169,7 @@ impl Component for StandaloneCluster {
 
     fn rendered(&mut self, ctx: &Context<Self>, _: bool) {
         self.animate(ctx);
+        self.viewport.publish_node_size();
         if self.viewport.measure() {
             ctx.link().send_message(StandaloneClusterMsg::Resized);
         }

@@ -39,17 +39,21 @@ impl Viewport {
         self.motion.prepare(scene, layout, &self.content.details, at_us, delivered_messages);
     }
 
+    /// Passes the size of a node to the styles. Call it after a render and before anything is measured, so that the
+    /// browser computes the styles only once.
+    pub fn publish_node_size(&self) {
+        // The content security policy forbids inline styles, but allows setting a property.
+        if let Some((svg, layout)) = self.motion.svg().cast::<web_sys::SvgElement>().zip(self.layout.as_ref()) {
+            let _ = svg.style().set_property("--r", &format!("{}px", layout.radius));
+        }
+    }
+
     /// Measures the cluster view and the root font size. Returns true if either has changed.
     pub fn measure(&mut self) -> bool {
         let Some(svg) = self.motion.svg().cast::<web_sys::SvgElement>() else { return false };
         let bounds = svg.get_bounding_client_rect();
         let area =
             StageArea { width: bounds.width(), height: bounds.height(), rem: browser::rem_px(), has_client: true };
-        // Pass the node size to the styles. The content security policy forbids inline styles, but allows setting a
-        // property.
-        if let Some(layout) = &self.layout {
-            let _ = svg.style().set_property("--r", &format!("{}px", layout.radius));
-        }
         // A hidden view keeps its last measurement, so that it is not drawn again when a panel opens and closes.
         let is_visible = area.width > 0.0 && area.height > 0.0 && (self.area.is_none() || !browser::is_hidden(&svg));
         let has_changed = self.area != Some(area) && is_visible;

@@ -5,7 +5,7 @@ use crate::app::common::ui::browser;
 use crate::app::common::ui::button::{Button, ButtonKind};
 use crate::app::common::ui::controls::{click_handler, scroll_into_view, use_effect_before_paint};
 use crate::app::stage::cluster::ui::term_colours::{Palette, add_visible_terms};
-use crate::app::stage::node_table::view::columns::{Column, EntryShape};
+use crate::app::stage::node_table::view::columns::{Column, EntryShape, SlotState};
 use crate::app::stage::node_table::view::table::{Heading, NodeTable, Row, heading_lines};
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::protocol_view::ProtocolMsg;
@@ -172,6 +172,7 @@ pub fn Table(props: &TableProps) -> Html {
         "scrolls",
         table.is_large.then_some("large"),
         (table.entry_shape == EntryShape::Compact).then_some("compact"),
+        table.cells().any(|cell| cell.slot.state == SlotState::Compacted).then_some("with-snapshot"),
         is_playing.then_some("playing")
     );
     html! {

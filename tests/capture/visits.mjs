@@ -1,5 +1,5 @@
 // Records what a released page stores and shares during the story, a lesson's answer, an election by hand, Play a node,
-// three questions, a comparison with a note, a log's patterns, assignments and a lecture. Also records the markup that holds
+// four questions, a comparison with a note, a log's patterns, assignments and a lecture. Also records the markup that holds
 // the link in its saved HTML files.
 // See "Recorded results" in docs/maintaining/stored-data.md.
 
@@ -237,6 +237,19 @@ async function askAboutNextLeader(page) {
 }
 
 /**
+ * Asks about an election, writes the answer, and ends that answer at the win.
+ * @param {Page} page
+ */
+async function writeAnswer(page) {
+  await makeMoves(page, ["Force timeout", 3]);
+  await shareWithText(page, "Who wins?");
+  await page.getByLabel("Answer", { exact: true }).fill("Node 3.\n选举");
+  await page.locator(".drawer .close").click();
+  await makeMoves(page, ["Deliver all", "Share", "End the answer here"]);
+  return { link: await page.locator("#link").inputValue(), moment: await moment(page) };
+}
+
+/**
  * Replaces a leader that has crashed, compares that with KRaft, and adds a note.
  * @param {Page} page
  */
@@ -272,6 +285,7 @@ try {
     question: await visit("?view=simple", askAboutLostWrite),
     read: await visit("?view=simple", askAboutRepeatedRead),
     nextLeader: await visit("?view=simple", askAboutNextLeader),
+    writtenAnswer: await visit("?view=simple", writeAnswer),
     comparison: await visit("?view=simple", compareFailover),
     patterns: await visit("?view=simple", writePattern),
     files,

@@ -157,7 +157,7 @@ pub(crate) fn release() -> Result<()> {
     release_dir(
         build_all_native_tests,
         || release_checks(&everything).and_then(|()| test_in_real_time()),
-        || combine_results([every_layout_case(&everything), test_all_seeds()]),
+        || in_parallel(|| every_layout_case(&everything), test_all_seeds),
     )
 }
 

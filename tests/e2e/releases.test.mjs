@@ -13,7 +13,7 @@ function rows(page, name) {
   return page.getByRole("region", { name }).locator("tbody tr").evaluateAll((all) => all.map((row) => [...row.cells].map((cell) => cell.textContent)));
 }
 
-for (const [version, wrongTerm] of [["1.2", 99], ["1.3", 99], ["1.4", 6], ["1.5", 6], ["1.6", 6], ["1.7", 6], ["1.8", 6], ["1.9", 6], ["1.10", 6], ["2.0", 6], ["2.1", 6]]) {
+for (const [version, wrongTerm] of [["1.2", 99], ["1.3", 99], ["1.4", 6], ["1.5", 6], ["1.6", 6], ["1.7", 6], ["1.8", 6], ["1.9", 6], ["1.10", 6], ["2.0", 6], ["2.1", 6], ["2.2", 6]]) {
   const [storage, links] = [recorded(`storage-${version}`), recorded(`page-links-${version}`)];
 
   test(`the run, the student's answers and the collected results of ${version} open`, async (t) => {

@@ -1,7 +1,7 @@
 //! The grades, links and storage of releases since 1.3, from `challenges.mjs` and `visits.mjs` in `tests/capture`.
 
 use super::lessons::{LESSONS, lesson_named, time_out};
-use super::questions::SEE_WHAT_HAPPENS;
+use super::questions::{SEE_WHAT_HAPPENS, shown_answer};
 use super::tab::{BrowserTab, Storage};
 use crate::app::common::model::route::Route;
 use crate::app::panels::walkthrough::model::editor::AuthorMsg;
@@ -21,7 +21,7 @@ use crate::raft::ReplicaId;
 use crate::report::outcomes::next_leader::NextLeaderText;
 use serde_json::{Value, json};
 
-const VERSIONS: [&str; 10] = ["1.3", "1.4", "1.5", "1.6", "1.7", "1.8", "1.9", "1.10", "2.0", "2.1"];
+const VERSIONS: [&str; 11] = ["1.3", "1.4", "1.5", "1.6", "1.7", "1.8", "1.9", "1.10", "2.0", "2.1", "2.2"];
 
 /// The releases from `first_version` on.
 fn since(first_version: &str) -> &'static [&'static str] {
@@ -317,6 +317,23 @@ fn a_question_about_the_next_leader_keeps_its_moment_and_its_answer() {
             let (session, leaders) = (student.page().session().unwrap(), student.page().panels.why.next_leaders());
             let answer = NextLeaderText::of(session, leaders.unwrap());
             assert_eq!(answer.headline, "Nodes 2, 3, 4 and 5 can win, but node 1 cannot.");
+        }
+    }
+}
+
+#[test]
+fn a_question_keeps_its_written_answer_and_its_ending() {
+    for version in since("2.2") {
+        let question = &recorded("visits", version)["writtenAnswer"];
+        let mut sender = reloaded(question);
+        assert_eq!(sender.moment(), text(&question["moment"]));
+        sender.send(Effect::Show(Overlay::Share));
+        for link in [text(&question["link"]), &sender.page().sharing().unwrap().route.to_url("")] {
+            let mut student = BrowserTab::open(link);
+            assert!(shown_answer(&student).is_none());
+            student.play(SEE_WHAT_HAPPENS);
+            assert_eq!(shown_answer(&student).unwrap().headline, "Node 3.\n选举");
+            assert_eq!(student.page().session().unwrap().digests(), sender.page().session().unwrap().digests());
         }
     }
 }

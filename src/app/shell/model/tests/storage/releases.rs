@@ -20,7 +20,7 @@ use raftwerk_course::files;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 
-const VERSIONS: [&str; 11] = ["1.2", "1.3", "1.4", "1.5", "1.6", "1.7", "1.8", "1.9", "1.10", "2.0", "2.1"];
+const VERSIONS: [&str; 12] = ["1.2", "1.3", "1.4", "1.5", "1.6", "1.7", "1.8", "1.9", "1.10", "2.0", "2.1", "2.2"];
 const NOTES: [&str; 2] = ["Five \"followers\" 选举", "Who wins?"];
 
 fn area(version: &str, name: &str) -> BTreeMap<String, String> {
@@ -101,6 +101,7 @@ fn the_tabs_run_opens_with_both_branches() {
         ("1.10", 27),
         ("2.0", 27),
         ("2.1", 27),
+        ("2.2", 27),
     ] {
         let mut shared = Visit::at(&Origin::default(), &fragment(version, "run"));
         shared.settle();

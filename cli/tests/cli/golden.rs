@@ -15,17 +15,28 @@ const CORRECTIONS: [(&str, &str); 2] = [
     ("1.AAEBAQAAAwEBCAgAtbl2AYHvyroD8N0C9Q", "1.AAEDAQAAAwEBCAgAtbl2AYHvyroDmwZuUw"),
 ];
 
-/// Such a scenario also gets the no-op on demand. The changelog gives this step to keep its run.
+/// Since 2.2, such a scenario also gets the no-op on demand. The changelog gives this step to keep its run.
 const UPGRADE_STEP: (&str, &str) = (r#"\"classic\":{}"#, r#"\"classic\":{\"rules\":{\"no_op_on_demand\":false}}"#);
 
+/// Whether a recording needs the [`UPGRADE_STEP`]. Those without a version in their name are all older than 2.2.
+fn is_before_2_2(file_name: &str) -> bool {
+    let version = || {
+        let (major, minor) = file_name.strip_circumfix("cli-", ".jsonl")?.split_once('.')?;
+        Some((major.parse::<u32>().ok()?, minor.parse::<u32>().ok()?))
+    };
+    version().is_none_or(|version| version < (2, 2))
+}
+
 fn recordings() -> Vec<Value> {
-    let files = fs::read_dir("../tests/golden").unwrap().map(Result::unwrap);
-    let files = files.filter(|file| file.file_name().to_string_lossy().starts_with("cli-"));
-    let text: String = files.map(|file| fs::read_to_string(file.path()).unwrap()).collect();
-    let text = CORRECTIONS
-        .iter()
-        .chain([&UPGRADE_STEP])
-        .fold(text, |text, (recorded, corrected)| text.replace(recorded, corrected));
+    let mut text = String::new();
+    for file in fs::read_dir("../tests/golden").unwrap().map(Result::unwrap) {
+        let name = file.file_name().into_string().unwrap();
+        if name.starts_with("cli-") {
+            let changes = CORRECTIONS.iter().chain(is_before_2_2(&name).then_some(&UPGRADE_STEP));
+            let recorded_text = fs::read_to_string(file.path()).unwrap();
+            text += &changes.fold(recorded_text, |text, (recorded, corrected)| text.replace(recorded, corrected));
+        }
+    }
     // Most lines are the same in several releases.
     text.lines().collect::<BTreeSet<_>>().into_iter().map(|line| serde_json::from_str(line).unwrap()).collect()
 }

@@ -82,7 +82,7 @@ fn node_centres(
     // Stretch the circle, so that its top is at the first node, the lowest node is at `lowest_y`, and the ends of the
     // arc are `half_width` from the middle.
     let arc_height = arc_points.iter().map(|&(_, y)| y + 1.0).fold(0.0, f64::max);
-    // In a very narrow picture, keeping the nodes apart takes priority over the room for their notes.
+    // In a very narrow picture, the nodes must not overlap, even if their notes then do not fit beside them.
     let half_width = (middle_x - outline - if has_notes_below { rem } else { notes_width })
         .max(0.7 * float(node_count - 1) * outline)
         .min(float(node_count) * 1.15 * radius);

@@ -71,7 +71,11 @@ function barFaults() {
   if ([...bar.querySelectorAll(".transport, .forward")].some(startsAboveBar)) faults.push("the buttons overflow the bar");
   const beats = document.querySelector(".beats");
   if (innerHeight > innerWidth && beats?.scrollHeight > beats?.clientHeight + 1) faults.push("the sentence is cut");
-  for (const control of document.querySelectorAll(".words .button")) {
+  const scroller = document.querySelector("#page");
+  const { scrollTop } = scroller;
+  for (const control of bar.querySelectorAll(".back, .forward, .transport button")) control.focus();
+  if (scroller.scrollTop !== scrollTop) faults.push("the focus in the bar scrolls the page");
+  for (const control of document.querySelectorAll(".words .button, .page > footer :is(button, input, select, [tabindex])")) {
     control.focus();
     if (control === document.activeElement && !isUncovered(control)) faults.push(`the focused control is hidden: ${control.textContent}`);
   }

@@ -124,6 +124,17 @@ test("Share on a screen links to that screen, and settings apply in every place"
   await expectPlace(await visit(t, link, { real: true, lessons: true }), "What if?");
 });
 
+test("a long screen keeps its scroll position when a button of the header gets the focus", async (t) => {
+  const page = await visit(t, "", { real: true, reducedMotion: "reduce" });
+  await go(page, "Help");
+  await expectPlace(page, "Help");
+  await page.evaluate(() => scrollTo(0, 400));
+  for (const name of ["Settings", "Share"]) {
+    await button(page, name).focus();
+    assert.equal(await page.evaluate(() => scrollY), 400, name);
+  }
+});
+
 test("the fields on screen keep their text during a visit to another place", async (t) => {
   const page = await visit(t, LINKS.write, { real: true });
   const forms = [

@@ -51,9 +51,13 @@ function descendantsOf(pid) {
 
 const isWebProcess = (pid) => readFileSync(`/proc/${pid}/comm`, "utf8").startsWith("WebKitWebProces");
 
+/** The details on the page's crash screen, if it shows one: the message of a panic, or else the trap's `RuntimeError`. */
+const crashDetails = (page) => text(page, "#panic pre").catch(() => "");
+
 /**
- * Runs a test's body with a new page, and once more if that page's process dies. WebKitGTK's interpreter for x86-64
- * reloads two registers from below the stack pointer after a call, where a signal can overwrite them.
+ * Runs a test's body with a new page, and once more if WebKit's interpreter has crashed. On x86-64, it reloads two
+ * registers from below the stack pointer after a call, where a signal can overwrite them. Then either the page's process
+ * dies, or the wasm traps without a panic.
  * @param {import("node:test").TestContext} context
  */
 export async function withPage(context, launch, body) {
@@ -62,8 +66,12 @@ export async function withPage(context, launch, body) {
     try {
       return await body(page);
     } catch (error) {
-      if (!(error instanceof DeadPageError) || attempt > 1) throw error;
-      context.diagnostic(`The page's process died, so the test was repeated: ${error.message}`);
+      const hasDied = error instanceof DeadPageError;
+      const details = hasDied ? error.message : await crashDetails(page);
+      if (details) context.diagnostic(`The page crashed: ${details}`);
+      const hasInterpreterCrashed = hasDied || (page.isWebKit && details.startsWith("RuntimeError"));
+      if (!hasInterpreterCrashed || attempt > 1) throw error;
+      context.diagnostic("The test was repeated.");
     } finally {
       await page.close();
     }
@@ -103,6 +111,7 @@ async function webkit(environment = {}) {
   const keys = { Enter: "\uE007", Escape: "\uE00C", ArrowLeft: "\uE012", ArrowRight: "\uE014" };
   const actions = (id, type, all, more) => call("POST", `${path}/actions`, { actions: [{ type, id, ...more, actions: all }] });
   return {
+    isWebKit: true,
     faults: () => call("POST", `${path}/execute/sync`, { script: "return JSON.parse(sessionStorage.testErrors ?? '[]');", args: [] }),
     go: (url) => call("POST", `${path}/url`, { url }),
     run: (script, ...args) => call("POST", `${path}/execute/async`, { script: `const done = arguments[arguments.length - 1]; Promise.resolve((${script})(...Array.from(arguments).slice(0, -1))).then(done);`, args }),

@@ -160,26 +160,54 @@ for (const [name, launch] of Object.entries(engines)) {
   test(`${name}: every link that must open for ever opens as the same run`, { skip }, (context) => withPage(context, launch, opensGoldenLinks));
 }
 
+const NEEDS_WEBKIT = { skip: !has.WebKit && "WebKit is not installed" };
+
 // An iPhone has no JIT compiler on a site without HTTPS.
-test("WebKit without its JIT compiler opens every released link as the same run", { skip: !has.WebKit && "WebKit is not installed" }, (context) =>
+test("WebKit without its JIT compiler opens every released link as the same run", NEEDS_WEBKIT, (context) =>
   withPage(context, () => engines.WebKit({ JSC_useJIT: "false" }), opensGoldenLinks));
 
-test("a test is repeated once, and only if its page's process has died", { skip: !has.WebKit && "WebKit is not installed" }, async () => {
-  const attempts = async (work) => {
-    const reports = [];
-    let count = 0;
-    await withPage({ diagnostic: (report) => reports.push(report) }, engines.WebKit, async (page) => {
-      count += 1;
-      await page.go(`${server.address}icon.svg`);
-      await work(page, count);
-    }).catch(() => reports.push("failed"));
-    return [count, reports.map((report) => report.slice(0, 23))];
-  };
+/** Runs `work` as a test's body. Returns the number of attempts, whether the last one passed, and the diagnostics. */
+async function attempt(launch, work) {
+  const reports = [];
+  let count = 0;
+  const hasPassed = await withPage({ diagnostic: (report) => reports.push(report) }, launch, (page) => {
+    count += 1;
+    return work(page, count);
+  }).then(() => true, () => false);
+  return { outcome: { count, hasPassed }, reports: reports.join("\n") };
+}
+
+test("a test is repeated once if its page's process has died, and not after an ordinary failure", NEEDS_WEBKIT, async () => {
   const die = async (page) => {
+    await page.go(`${server.address}icon.svg`);
     page.killProcess();
     await page.run("() => true");
   };
-  assert.deepEqual(await attempts((page, count) => count === 1 && die(page)), [2, ["The page's process died"]]);
-  assert.deepEqual(await attempts(die), [2, ["The page's process died", "failed"]]);
-  assert.deepEqual(await attempts(() => assert.fail()), [1, ["failed"]]);
+  const once = await attempt(engines.WebKit, (page, count) => count === 1 && die(page));
+  assert.deepEqual(once.outcome, { count: 2, hasPassed: true });
+  assert.match(once.reports, /^The page crashed: [^]*repeated/);
+  assert.deepEqual((await attempt(engines.WebKit, die)).outcome, { count: 2, hasPassed: false });
+  assert.deepEqual(await attempt(engines.WebKit, () => assert.fail()), { outcome: { count: 1, hasPassed: false }, reports: "" });
+});
+
+test("a test is repeated after a trap in WebKit, but not after a panic or in another engine", NEEDS_WEBKIT, async () => {
+  const trap = "() => reportError(new WebAssembly.RuntimeError('planted'))";
+  const panic = "() => document.dispatchEvent(new CustomEvent('raftwerk:test-panic'))";
+  const crashOnce = (script) => async (page, count) => {
+    if (count > 1) return;
+    await page.go(`${server.address}?lang=en`);
+    await ready(page);
+    await page.run(script);
+    await seen(page, "internal error");
+    assert.fail();
+  };
+  for (const [launch, script, outcome, report] of [
+    [engines.WebKit, trap, { count: 2, hasPassed: true }, /RuntimeError: planted[^]*repeated/],
+    [engines.WebKit, panic, { count: 1, hasPassed: false }, /a deliberate panic/],
+    [engines.Chromium, trap, { count: 1, hasPassed: false }, /RuntimeError: planted/],
+  ]) {
+    const result = await attempt(launch, crashOnce(script));
+    assert.deepEqual(result.outcome, outcome);
+    assert.match(result.reports, report);
+  }
 });

@@ -29,9 +29,10 @@ pub mod report {
     pub use crate::report::logs::report::{CitedInterval, ElectionRow, SectionReport, report as log_report};
     pub use crate::report::mermaid_limit::{MERMAID_MAX, last_fitting_end, mermaid_length};
     pub use crate::report::narration::advice::advice;
-    pub use crate::report::narration::defeat::describe_defeat;
+    pub use crate::report::narration::defeat::{describe_defeat, foregone_defeat};
     pub use crate::report::narration::headline::headline;
     pub use crate::report::narration::last_event::describe_last_event;
+    pub use crate::report::narration::line::{Viewing, line};
     pub use crate::report::narration::summary::narration;
     pub use crate::report::needs::action_explanations;
     pub use crate::report::outcomes::forecasts::{Forecast, Outlook, election_forecasts, entry_forecasts, outlooks};

@@ -77,6 +77,7 @@ callout-rejections = I needed { $needed }, but { $all ->
        *[other] { $count } of the { $all } voters
     } said no.
 callout-tally = I have { $tally } but need { $need }.
+callout-counted-once = I already have node { $node }’s vote, and it counts only once.
 callout-no-votes = I need { $needed } and have none.
 callout-enough-votes = I have { $tally }, which is a majority.
 callout-enough-pre-votes = A majority granted me pre-votes. Now I need real votes.

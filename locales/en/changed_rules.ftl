@@ -47,6 +47,7 @@ stall-partitioned--quorum = no side of the partition can form a quorum
 stall-disconnected--quorum = no voter has a two-way connection to a quorum
 election-all-cut-off--quorum = they cannot reach an election quorum
 election-cut-off--quorum = it cannot reach an election quorum
+cause-vacant-cut-off--quorum = no candidate can exchange messages with an election quorum
 stall-isolated-leader--quorum = { $node } is still the leader but cannot exchange messages with a commit quorum
 stall-no-successor--quorum = { $node } is isolated from a commit quorum, and no new leader has been elected yet
 stall-outdated-log--quorum = { $node } can reach an election quorum, but { $nodes } { $count ->

@@ -55,6 +55,7 @@ election-paused-and = { $node } cannot win { $term } while { $pause }; as for th
 election-logs-behind = too many voters have more up-to-date logs
 election-all-cut-off = they cannot reach a majority
 election-too-few-left = there are not enough votes left
+election-asks-once = too many messages were lost, and in this simulator a candidate asks only once
 election-list = { $list }, { $next }
 election-and = { $first }, and { $second }
 election-cut-off = it cannot reach a majority
@@ -97,6 +98,7 @@ election-silent = { $count ->
         [one] { $nodes }’s vote is
        *[other] the votes of { $nodes } are
     } not coming
+election-not-asked-again = the simulator does not ask { $nodes } again after a lost message
 repeats-pre-votes-granted = { $nodes } granted { $count } pre-votes in a row.
 repeats-rejections-sent = { $nodes } rejected { $count } requests in a row.
 repeats-rejections-received = { $nodes } got { $count } rejections in a row.
@@ -109,6 +111,11 @@ repeats-votes-received = { $node_count ->
        *[other] { $nodes } got { $count } more votes between them.
     }
 headline-no-leader = There is no leader.
+headline-too-few = { $count ->
+        [0] None of the { $all } nodes is running.
+        [one] Only 1 of the { $all } nodes is running.
+       *[other] Only { $count } of the { $all } nodes are running.
+    }
 headline-controller-count = { $count ->
         [one] { $count } controller
        *[other] { $count } controllers
@@ -260,12 +267,16 @@ because-each-needs = Each needs { $need ->
        *[other] { $need } votes
     } in all.
 because-split-vote = No candidate can get enough of the remaining votes.
+because-too-few = It takes { $need } to elect a leader or to commit a write.
 because-timed-out = It timed out before it had enough votes.
-late-earlier-term = { $node } has left { $term } behind, so this response changes nothing.
-late-after-win = { $node } has already won, so this response changes nothing.
-late-not-counted = { $node } is no longer waiting for this response, so it changes nothing.
+late-earlier-term = { $node } has left { $term } behind, so { $sender }’s response changes nothing.
+late-after-win = { $node } has already won, so { $sender }’s response changes nothing.
+late-repeated-vote = { $node } has already counted { $sender }’s vote, so this copy changes nothing.
+late-not-counted = { $node } is no longer waiting for { $sender }’s response, so it changes nothing.
 late-rejection = This rejection answers an earlier request of { $node }, so it changes nothing.
 late-response = { $node } learns nothing new from this response, so it changes nothing.
+late-receiver-down = { $node } is down, so { $sender }’s message is lost.
+line-safe-write = { $write } is safe, but { $node } learns that only by committing a new { $entry_word } in its own { $term_word }.
 because-leader-alive = The others still have a leader.
 because-leader-not-missed = The others still believe that they have a leader.
 because-elected = A majority voted for it in { $term }.
@@ -278,6 +289,7 @@ because-earlier-leaders = { $leader } has won { $term }, but { $nodes } { $count
        *[other] are
     } still in an earlier { $term_word }.
 because-outlasted = It still has a majority without { $nodes }.
+because-unheard-term = It steps down when it hears of { $term }.
 because-predecessor-down = { $node }, the previous leader, is down.
 because-term-from = It learned of { $term } from { $node }.
 because-term = It learned of { $term }.
@@ -296,7 +308,7 @@ because-rival-write = { $nodes } { $count ->
        *[other] have
     } { $other } at the same { $index_word }.
 because-unheard = The leader has not heard that yet.
-because-earlier-term = It is from an earlier { $term_word }, so it must wait for the current { $term_word }’s first { $entry_word }.
+because-earlier-term = It is from an earlier { $term_word }, so { $node } can commit it only with a new { $entry_word } of its own.
 because-majority = A majority has it.
 because-majority-despite-down = A majority has it, although { $nodes } { $count ->
         [one] is
@@ -356,6 +368,10 @@ because-discarded = { $leader } has discarded the { $entries_word } that { $node
 because-snapshot-lost = That node is still behind, so the leader must send it again.
 because-snapshot-covers = The snapshot covers everything up to { $entry }.
 because-snapshot-replaces = The snapshot replaces the log up to { $entry }.
+because-new-disk = { $nodes } { $count ->
+        [one] has lost its disk, so it is now an observer
+       *[other] have lost their disks, so they are now observers
+    } without a vote.
 because-not-leader = It is not the leader.
 because-no-known-leader = It does not know who the leader is.
 because-transferring = It is transferring its leadership to { $node }.
@@ -549,7 +565,6 @@ reason-candidate = This candidate has { $votes } { $votes ->
         [one] is
        *[other] are
     } needed.
-reason-cannot-win = This candidate cannot win in this { $term_word } because too many nodes voted for others.
 reason-follows = This node follows { $leader } and resets its timer whenever it hears from the leader.
 reason-observes-many = This node keeps a copy of the log but is not one of the { $count } voters.
 reason-observes = This node keeps a copy of the log. Only { $voters } can vote.

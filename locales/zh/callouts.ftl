@@ -62,6 +62,7 @@ callout-lose = 我落选了。
 callout-lose-pre-vote = 我没有通过预投票。
 callout-rejections = 我需要 { $needed }，可 { $all } 个投票者中已经有 { $count } 个拒绝了我。
 callout-tally = 需要 { $need } 票，我才拿到 { $tally }。
+callout-counted-once = 我已经有节点 { $node } 的选票了，它只算一次。
 callout-no-votes = 需要 { $needed }，我还一票都没有。
 callout-enough-votes = 我拿到了 { $tally }，已经过半。
 callout-enough-pre-votes = 过半的节点同意了，现在我需要正式的选票。

@@ -44,6 +44,7 @@ stall-partitioned--quorum = 分区的任何一侧都凑不齐法定人数
 stall-disconnected--quorum = 没有一个投票者能与足够多的节点双向通信，凑不齐法定人数
 election-all-cut-off--quorum = 它们能联系上的节点太少
 election-cut-off--quorum = 它能联系上的节点太少
+cause-vacant-cut-off--quorum = 每位候选人能互通消息的节点都太少
 stall-isolated-leader--quorum = { $node } 仍是领导者，但能与它双向通信的节点太少，不足以提交
 stall-no-successor--quorum = 能与{ $node } 双向通信的节点太少，不足以提交，而新的领导者还没选出
 stall-outdated-log--quorum = { $node } 能联系到的节点足以选出领导者，但它的日志不如{ $nodes } 的新

@@ -194,7 +194,7 @@ impl<'a> Answerer<'a> {
             Reason::LeadsInVain { .. } | Reason::LeadsInIsolation(_) | Reason::LacksMajorityOf(_) => {
                 phrases.join([explanation, phrases.about_pause("pause-remark", paused)])
             }
-            Reason::CannotWin | Reason::WouldLose { .. } | Reason::LogBehind { .. } if !paused.is_empty() => {
+            Reason::WouldLose { .. } | Reason::LogBehind { .. } if !paused.is_empty() => {
                 self.with_pause(id, prospect(sim, sim.now_us(), id).because, explanation)
             }
             Reason::Waits

@@ -21,6 +21,7 @@ pub mod needs;
 pub mod outcomes;
 pub mod pending;
 pub mod refusals;
+pub mod repeats;
 pub mod rpc;
 pub mod search_target;
 pub mod state_table;

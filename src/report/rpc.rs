@@ -6,9 +6,43 @@ use crate::raft::{AnyKind, MessageSummary, Records, ReplicaId, Rpc, Traffic, Val
 use crate::session::Session;
 use crate::sim::{ClientOperation, NetworkMessage, ReplyStatus, TraceEvent, TraceEventKind, client_id};
 use std::collections::BTreeMap;
+use std::fmt;
 
 /// How many of a client's requests can still have a response in flight.
 const RECENT_REQUESTS: usize = 8;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Sign {
+    Yes,
+    No,
+    Unknown,
+}
+
+/// What a reply says. It is displayed as `✓ granted` or `✓ [3–4]`.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct ReplyOutcome {
+    pub sign: Sign,
+    pub words: String,
+    /// Whether the words are the range of the entries that it carries.
+    pub is_range: bool,
+}
+
+impl ReplyOutcome {
+    pub const fn new(sign: Sign, words: String) -> Self {
+        Self { sign, words, is_range: false }
+    }
+}
+
+impl fmt::Display for ReplyOutcome {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let sign = match self.sign {
+            Sign::Yes => '✓',
+            Sign::No => '✗',
+            Sign::Unknown => '?',
+        };
+        write!(formatter, "{sign} {}", self.words)
+    }
+}
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct MessageName {
@@ -18,8 +52,10 @@ pub struct MessageName {
     pub name: String,
     /// The name with the term and the range of entries, if the message has them: `AppendEntries t2 [3–4]`.
     pub title: String,
-    /// The outcome of a reply, such as `✓ granted`; `None` for a request.
-    pub outcome: Option<String>,
+    /// Whether the title has the term.
+    pub has_term: bool,
+    /// `None` for a request.
+    pub outcome: Option<ReplyOutcome>,
 }
 
 impl MessageName {
@@ -27,7 +63,7 @@ impl MessageName {
     #[must_use]
     pub fn line(&self) -> String {
         match &self.outcome {
-            Some(outcome) => label!("rpc-reply", rpc = self.title.as_str(), outcome = outcome.as_str()),
+            Some(outcome) => label!("rpc-reply", rpc = self.title.as_str(), outcome = outcome.to_string()),
             None => self.title.clone(),
         }
     }
@@ -154,11 +190,13 @@ impl MessageNamer {
         };
         let outcome = match summary.verdict {
             Verdict::Request => None,
-            Verdict::Refused => Some(label!("rpc-rejected")),
-            Verdict::Granted if summary.traffic() == Traffic::Votes => Some(label!("rpc-granted")),
-            Verdict::Granted | Verdict::Acknowledged => Some(label!("rpc-success")),
+            Verdict::Refused => Some(ReplyOutcome::new(Sign::No, label!("rpc-rejected"))),
+            Verdict::Granted if summary.traffic() == Traffic::Votes => {
+                Some(ReplyOutcome::new(Sign::Yes, label!("rpc-granted")))
+            }
+            Verdict::Granted | Verdict::Acknowledged => Some(ReplyOutcome::new(Sign::Yes, label!("rpc-success"))),
         };
-        MessageName { rpc, name, title, outcome }
+        MessageName { rpc, name, title, has_term: summary.kind.has_term(), outcome }
     }
 
     /// Names a message by its content, which adds its entries, Kafka's error code, and a client's command or result.
@@ -169,12 +207,15 @@ impl MessageNamer {
             NetworkMessage::Peer(message) if network_message.summary().verdict == Verdict::Refused => {
                 message.fields(from, &mut |name, value| match (name, value) {
                     ("errorCode", Value::Word(code)) if code != "NONE" => {
-                        message_name.outcome = Some(format!("✗ {code}"));
+                        message_name.outcome = Some(ReplyOutcome::new(Sign::No, code.to_owned()));
                     }
                     ("divergingEpoch", Value::EpochEnd(end)) => {
-                        message_name.outcome = Some(label!("rpc-diverging", epoch = end.epoch, end = end.end_offset));
+                        message_name.outcome = Some(ReplyOutcome::new(
+                            Sign::No,
+                            label!("rpc-diverging", epoch = end.epoch, end = end.end_offset),
+                        ));
                     }
-                    ("snapshotId", _) => message_name.outcome = Some(format!("✗ {name}")),
+                    ("snapshotId", _) => message_name.outcome = Some(ReplyOutcome::new(Sign::No, name.to_owned())),
                     _ => {}
                 });
             }
@@ -188,7 +229,7 @@ impl MessageNamer {
                         format!("[{first_index}–{last_index}]")
                     };
                     match &mut message_name.outcome {
-                        Some(outcome) => *outcome = format!("✓ {range}"),
+                        Some(outcome) => *outcome = ReplyOutcome { sign: Sign::Yes, words: range, is_range: true },
                         None => message_name.title = format!("{} {range}", message_name.title),
                     }
                 }
@@ -201,16 +242,23 @@ impl MessageNamer {
                 message_name.name.clone_from(&message_name.title);
             }
             NetworkMessage::Reply(reply) => match reply.status {
-                ReplyStatus::Committed { .. } => message_name.outcome = Some(label!("rpc-committed")),
-                ReplyStatus::Declined { leader: Some(leader) } if self.has_numbered_nodes => {
-                    message_name.outcome = Some(label!("rpc-redirect", node = leader.0 + 1));
+                ReplyStatus::Committed { .. } => {
+                    message_name.outcome = Some(ReplyOutcome::new(Sign::Yes, label!("rpc-committed")))
                 }
-                ReplyStatus::Declined { .. } => message_name.outcome = Some(label!("rpc-not-leader")),
+                ReplyStatus::Declined { leader: Some(leader) } if self.has_numbered_nodes => {
+                    message_name.outcome =
+                        Some(ReplyOutcome::new(Sign::No, label!("rpc-redirect", node = leader.0 + 1)));
+                }
+                ReplyStatus::Declined { .. } => {
+                    message_name.outcome = Some(ReplyOutcome::new(Sign::No, label!("rpc-not-leader")))
+                }
                 ReplyStatus::Answered { value, .. } if let Some(&key) = self.request_keys.get(&(to, reply.number)) => {
                     let result = value.map_or_else(|| label!("rpc-no-value"), |value| language().write(key, value));
-                    message_name.outcome = Some(format!("✓ {result}"));
+                    message_name.outcome = Some(ReplyOutcome::new(Sign::Yes, result));
                 }
-                ReplyStatus::OutcomeUnknown => message_name.outcome = Some(label!("rpc-unknown")),
+                ReplyStatus::OutcomeUnknown => {
+                    message_name.outcome = Some(ReplyOutcome::new(Sign::Unknown, label!("rpc-unknown")))
+                }
                 _ => {}
             },
         }

@@ -71,7 +71,7 @@ fn figure_8_gives_no_replica_target_for_an_entry_of_an_earlier_term() {
     assert!(
         headlines
             .iter()
-            .any(|it| it == "y = 2 has reached 2 nodes. It is from an earlier term, so it must wait for the current term’s first entry."),
+            .any(|it| it == "y = 2 has reached 2 nodes. It is from an earlier term, so node 1 can commit it only with a new entry of its own."),
         "{headlines:#?}"
     );
     assert!(

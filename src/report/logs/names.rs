@@ -2,6 +2,7 @@
 
 use crate::label;
 use crate::raft::{Family, ReplicaId};
+use crate::report::rpc::{ReplyOutcome, Sign};
 use crate::report::wording::language;
 use crate::text::{Sentence, Terminology, capital};
 use crate::trace::{Format, Kind, Message, Trace, UNNAMED_SOURCE};
@@ -86,11 +87,11 @@ pub fn plain(trace: &Trace, sentence: &Sentence) -> String {
     if starts_with_words { capital(&text) } else { text }
 }
 
-pub fn response_outcome(response: &Message) -> String {
+pub fn response_outcome(response: &Message) -> ReplyOutcome {
     match (response.ok, response.kind) {
-        (None, _) => label!("rpc-unknown"),
-        (Some(false), _) => label!("rpc-rejected"),
-        (Some(true), Kind::Vote | Kind::PreVote) => label!("rpc-granted"),
-        (Some(true), _) => label!("rpc-success"),
+        (None, _) => ReplyOutcome::new(Sign::Unknown, label!("rpc-unknown")),
+        (Some(false), _) => ReplyOutcome::new(Sign::No, label!("rpc-rejected")),
+        (Some(true), Kind::Vote | Kind::PreVote) => ReplyOutcome::new(Sign::Yes, label!("rpc-granted")),
+        (Some(true), _) => ReplyOutcome::new(Sign::Yes, label!("rpc-success")),
     }
 }

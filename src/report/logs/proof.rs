@@ -81,7 +81,9 @@ fn state_fields(term_name: &str, state: &ReportedState) -> Vec<Option<String>> {
 
 fn title(message: &Message) -> String {
     match message.kind {
-        kind if message.is_answer => label!("rpc-reply", rpc = rpc_name(kind), outcome = response_outcome(message)),
+        kind if message.is_answer => {
+            label!("rpc-reply", rpc = rpc_name(kind), outcome = response_outcome(message).to_string())
+        }
         Kind::Append if message.entries == Some(0) => label!("trace-field-heartbeat"),
         kind => rpc_name(kind).to_owned(),
     }

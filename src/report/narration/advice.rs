@@ -1,9 +1,9 @@
 //! Says what the user can do about a run that is stuck.
 
-use super::election::seeks_votes;
 use super::leadership::has_working_leader;
 use super::moment::current_stall;
 use super::stall::{Diagnosis, repair_advice};
+use crate::explain::seeks_votes;
 use crate::explain::stall::{Repair, without_quorum};
 use crate::moves::{is_forced_timeout, is_refusal_for_leader};
 use crate::raft::{MemberChange, Replica, ReplicaId, ReplicaSet, RoleKind, Rpc};

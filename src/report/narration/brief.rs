@@ -6,7 +6,7 @@
 
 use super::disks;
 use super::write_names::rename_writes;
-use crate::explain::{Change, Write, entry_on, is_forced_timeout};
+use crate::explain::{Change, Write, entry_on, is_forced_timeout, is_superseded};
 use crate::milestone::Milestone;
 use crate::raft::{Entry, NoteCategory, Payload, Replica, ReplicaId, ReplicaSet, RoleCause, RoleKind};
 use crate::report::entry_names::{control_entry_name, list_writes, message_name};
@@ -16,15 +16,6 @@ use crate::session::{HeartbeatObstacle, LostHeartbeat, Session};
 use crate::sim::{Command, Input, InputSource, Sim, TraceEvent, TraceEventKind, client_id, notes_of};
 use crate::text::{ChangeContext, Sentence};
 use crate::tr;
-
-/// Whether a running node knows that another entry is committed at this entry's offset.
-pub(crate) fn is_lost(sim: &Sim, offset: u64, entry: Entry) -> bool {
-    let knows_commit = |id: &ReplicaId| {
-        sim.replica(*id).and_then(|replica| replica.status().committed).is_some_and(|end| end > offset)
-    };
-    let committed_entry = sim.ids().find(knows_commit).and_then(|id| sim.log(id)?.get(offset));
-    committed_entry.is_some_and(|other| (other.epoch, other.payload) != (entry.epoch, entry.payload))
-}
 
 /// The node that a change is about.
 fn changed_node(change: Change) -> Option<ReplicaId> {
@@ -79,7 +70,7 @@ fn change_context(session: &Session, step: u64, change: Change) -> ChangeContext
         stopped_leader: known_leader.filter(|leader| !is_running(leader)),
         write,
         // The newest entry can never be committed.
-        is_conflicting: newest_entry.is_some_and(|(offset, entry)| is_lost(sim, offset, entry)),
+        is_conflicting: newest_entry.is_some_and(|(offset, entry)| is_superseded(sim, offset, entry)),
         has_new_voters: matches!(
             newest_entry,
             Some((_, Entry { payload: Payload::Voters { .. } | Payload::Members { .. }, .. }))

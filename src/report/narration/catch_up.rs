@@ -2,7 +2,7 @@
 
 use super::moment::Moment;
 use super::statement::Statement;
-use crate::explain::{holders, is_running, stored_log};
+use crate::explain::{delivers, has_new_disk, holders, is_running, stored_log};
 use crate::milestone::{Milestone, Reached};
 use crate::raft::{ReplicaId, ReplicaSet};
 use crate::report::entry_names::list_writes;
@@ -13,6 +13,12 @@ use crate::tr;
 
 fn all_caught_up(moment: &Moment<'_>) -> ReplicaSet {
     moment.nodes_in_news(|milestone| if let Milestone::CaughtUp { nodes } = *milestone { Some(nodes) } else { None })
+}
+
+/// Says which of the nodes that have caught up no longer vote, although they look healthy.
+fn lost_vote(moment: &Moment<'_>, nodes: ReplicaSet) -> Option<Sentence> {
+    let observers: ReplicaSet = nodes.iter().filter(|&id| has_new_disk(moment.sim, id)).collect();
+    (!observers.is_empty()).then(|| moment.phrases.about_nodes("because-new-disk", observers))
 }
 
 /// A sentence about the snapshot that ends at an offset.
@@ -26,7 +32,7 @@ fn sent_snapshot(moment: &Moment<'_>, reached: &Reached, leader: ReplicaId, to: 
     let (sim, terminology) = (moment.sim, moment.phrases.terminology());
     // A KRaft leader sends its snapshot to a node with an empty log even if it has discarded nothing.
     let leader_start = Some(sim.log(leader)?.start().end_offset).filter(|&start| start > 0)?;
-    let can_arrive = is_running(sim, to) && !sim.is_blocked(leader, to) && !all_caught_up(moment).contains(to);
+    let can_arrive = is_running(sim, to) && delivers(sim, leader, to) && !all_caught_up(moment).contains(to);
     if !can_arrive || sim.latest_snapshot(to).is_some_and(|(end, _)| end.end_offset >= leader_start) {
         return None;
     }
@@ -53,7 +59,8 @@ pub(super) fn snapshot_transfer(moment: &Moment<'_>) -> Option<Statement> {
             let message_id =
                 if has_caught_up { "headline-caught-up-by-snapshot" } else { "headline-snapshot-installed" };
             let text = tr!(message_id, node = language().who(node)).capital();
-            let reason = about_snapshot(moment, "because-snapshot-covers", end_offset);
+            let reason = lost_vote(moment, ReplicaSet::only(node))
+                .or_else(|| about_snapshot(moment, "because-snapshot-covers", end_offset));
             Some(Statement::of_result(text, reached).because(reason))
         }
         _ => None,
@@ -85,8 +92,10 @@ pub(super) fn caught_up_nodes(moment: &Moment<'_>) -> Option<Statement> {
         let text = match reached.milestone {
             Milestone::CaughtUp { .. } => {
                 let (leader, _) = moment.sim.leader()?;
-                let nodes = all_caught_up(moment).without(ReplicaSet::only(leader));
-                (!nodes.is_empty()).then(|| moment.phrases.about_nodes("headline-caught-up", nodes))?
+                let nodes =
+                    Some(all_caught_up(moment).without(ReplicaSet::only(leader))).filter(|nodes| !nodes.is_empty())?;
+                let text = moment.phrases.about_nodes("headline-caught-up", nodes);
+                return Some(Statement::of_result(text, reached).because(lost_vote(moment, nodes)));
             }
             Milestone::EntriesForgotten { node, ref entries } => {
                 let last_write = entries.iter().rfind(|entry| entry.is_write())?;

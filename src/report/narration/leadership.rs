@@ -1,13 +1,12 @@
 //! The headlines about who leads: a win, a lost election, a leader that has stepped down, and the present state.
 
-use super::defeat::reason_for_timeout;
-use super::election::seeks_votes;
+use super::defeat::reason_for_loss;
 use super::moment::Moment;
 use super::obstacles::lack_of_majority;
 use super::statement::Statement;
 use crate::cause::{Focus, Topic};
-use crate::explain::{ClusterState, Direction, is_running, reach};
-use crate::milestone::{Campaign, DefeatCause, Milestone, Reached, StepDownReason};
+use crate::explain::{Campaign, ClusterState, Direction, is_running, reach, seeks_votes, unheard_term};
+use crate::milestone::{DefeatCause, Milestone, Reached, StepDownReason};
 use crate::raft::{ReplicaId, ReplicaSet, RoleKind, Voters};
 use crate::report::wording::{self, language};
 use crate::requests::{committers, reaches_majority};
@@ -60,6 +59,12 @@ pub(super) fn announcement(session: &Session, winner: ReplicaId) -> Sentence {
     tr!(if is_first { "headline-elected" } else { "headline-new-leader" }, node = language().who(winner)).capital()
 }
 
+/// Says that a leader is about to be deposed by a term that has already begun.
+fn impending_step_down(moment: &Moment<'_>, leader: ReplicaId) -> Option<Sentence> {
+    let term = unheard_term(moment.sim, leader).filter(|_| moment.has_standard_rules())?;
+    Some(tr!("because-unheard-term", term = moment.phrases.term(term)))
+}
+
 /// `None` if the winner no longer leads.
 fn win(moment: &Moment<'_>, reached: &Reached) -> Option<Statement> {
     let Milestone::Won { node, term, voters } = reached.milestone else { return None };
@@ -70,7 +75,8 @@ fn win(moment: &Moment<'_>, reached: &Reached) -> Option<Statement> {
         return Some(present(moment));
     }
     let text = announcement(moment.session, node);
-    Some(Statement::new(text, Focus::on(Topic::Leader)).because(win_reason(moment, node, term, voters)))
+    let reason = impending_step_down(moment, node).or_else(|| win_reason(moment, node, term, voters));
+    Some(Statement::new(text, Focus::on(Topic::Leader)).because(reason))
 }
 
 fn step_down(phrases: Phrases, node: ReplicaId, reason: StepDownReason) -> Statement {
@@ -104,10 +110,9 @@ pub fn defeat(
     let message_id = if campaign.is_pre_vote { "headline-lost-pre-vote" } else { "headline-lost-election" };
     let text = tr!(message_id, node = phrases.nodes(nodes), term = phrases.term(campaign.term)).capital();
     let reason = match cause {
-        DefeatCause::Timeout => reason_for_timeout(session, position, nodes),
+        DefeatCause::Timeout | DefeatCause::Message => reason_for_loss(session, position, nodes),
         DefeatCause::LeaderAlive if has_working_leader(session.sim()) => Some(tr!("because-leader-alive")),
         DefeatCause::LeaderAlive => Some(tr!("because-leader-not-missed")),
-        DefeatCause::Message => None,
     };
     Statement::new(text, Focus { node: nodes.iter().next(), ..Focus::on(Topic::Defeat) }).because(reason)
 }
@@ -155,8 +160,9 @@ fn sole_leader(moment: &Moment<'_>, leader: ReplicaId, term: u32) -> Statement {
     }
     let absent_voters = sim.voters().all().without(reach(sim, leader, sim.voters()));
     let has_reason = !absent_voters.is_empty() && moment.has_standard_rules();
-    Statement::new(tr!("headline-leads", leader = node, term = phrases.term(term)).capital(), focus)
-        .because(has_reason.then(|| phrases.about_nodes("because-outlasted", absent_voters)))
+    let reason = impending_step_down(moment, leader)
+        .or_else(|| has_reason.then(|| phrases.about_nodes("because-outlasted", absent_voters)));
+    Statement::new(tr!("headline-leads", leader = node, term = phrases.term(term)).capital(), focus).because(reason)
 }
 
 /// `leaders` has the leader of the latest term first.

@@ -1,5 +1,5 @@
-//! The sentences of the narration. [`headline`] has the priorities of the headline, [`brief`] describes one event, and
-//! [`summary`] combines them.
+//! The sentences of the narration. [`headline`] has the priorities of the headline, and [`line`](mod@line) those of the
+//! sentence below it. [`brief`] describes one event. They only word what the core has decided.
 
 pub mod advice;
 pub mod brief;
@@ -9,8 +9,9 @@ pub mod disks;
 pub mod election;
 pub mod headline;
 pub mod last_event;
-pub mod late_message;
+pub mod last_move;
 pub mod leadership;
+pub mod line;
 pub mod membership;
 pub mod moment;
 pub mod obstacles;

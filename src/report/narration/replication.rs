@@ -95,7 +95,8 @@ pub(super) fn uncommitted_write(
             describe_copies(session, intact_voters, write, copies.len())
         };
         let (term_word, entry_word) = (phrases.terminology().epoch, phrases.terminology().entry);
-        let reason = tr!(for phrases, "because-earlier-term", term_word = term_word, entry_word = entry_word);
+        let reason =
+            tr!(for phrases, "because-earlier-term", node = leader, term_word = term_word, entry_word = entry_word);
         return statement(text).because(reason).with_lesson("old-entry");
     }
     let (text, reason) = if is_on_majority {

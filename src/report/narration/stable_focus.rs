@@ -4,27 +4,15 @@
 use super::moment::Moment;
 use super::writes;
 use crate::cause::{Focus, Topic};
-use crate::explain::{ClusterState, cluster_state};
-use crate::raft::{Payload, ReplicaId};
+use crate::explain::{ClusterState, cluster_state, unapplied_write};
 use crate::session::Session;
 use crate::sim::Sim;
-
-/// The last write that an earlier leader committed, if this one cannot know that for lack of an entry of its own term.
-fn unapplied_write(sim: &Sim, leader: ReplicaId, term: u32) -> Option<u64> {
-    let (log, known_end) = (sim.log(leader)?, sim.status(leader)?.committed.unwrap_or(0));
-    let has_latest_term = sim.ids().filter_map(|id| sim.status(id)).all(|status| status.epoch <= term);
-    if log.last_epoch() >= term || !has_latest_term || !sim.settings().protocol.changes().is_empty() {
-        return None;
-    }
-    let is_write = |&offset: &u64| log.get(offset).is_some_and(|entry| matches!(entry.payload, Payload::Set { .. }));
-    (known_end..sim.committed_log().end_offset()).rfind(is_write)
-}
 
 /// The entry that a state is about.
 fn offset_of(sim: &Sim, state: &ClusterState) -> Option<u64> {
     match *state {
         ClusterState::Done(write) | ClusterState::Waits(write) => Some(write.offset),
-        ClusterState::Leads { leader, epoch } => unapplied_write(sim, leader, epoch),
+        ClusterState::Leads { leader, .. } => unapplied_write(sim, leader),
         _ => None,
     }
 }

@@ -5,6 +5,7 @@ use super::disks;
 use super::moment::Moment;
 use super::moment::current_stall;
 use super::obstacles::lack_of_new_voters;
+use super::replication::is_plain_cluster;
 use super::statement::Statement;
 use crate::cause::{Focus, Topic};
 use crate::explain::Direction;
@@ -193,10 +194,22 @@ impl Diagnosis {
     }
 }
 
+/// The headline and the reason if most nodes of a plain cluster are down. They hold whether or not it has had a write.
+fn too_few_nodes(moment: &Moment<'_>, stall: Stall) -> Option<[Sentence; 2]> {
+    let Cause::TooFewRunning { running_count: count, needed_count: need, joint_set: None, repair } = stall.cause else {
+        return None;
+    };
+    let is_plain = is_plain_cluster(moment.sim) && by_membership_change(moment.session, stall).is_none();
+    (is_plain && matches!(repair, Repair::Start { paused, .. } if paused.is_empty()))
+        .then(|| [tr!("headline-too-few", count, all = moment.sim.replicas()), tr!("because-too-few", need)])
+}
+
 pub(super) fn diagnosis(moment: &Moment<'_>) -> Option<Statement> {
     let stall = moment.stall?;
-    let Diagnosis { symptom, cause, .. } = Diagnosis::of(moment.session, stall);
-    let [text, reason] = [symptom, cause].map(|clause| tr!("headline-clause", clause = clause).capital());
+    let [text, reason] = too_few_nodes(moment, stall).unwrap_or_else(|| {
+        let Diagnosis { symptom, cause, .. } = Diagnosis::of(moment.session, stall);
+        [symptom, cause].map(|clause| tr!("headline-clause", clause = clause).capital())
+    });
     Some(Statement::new(text, Focus::on(Topic::Stall)).because(reason).with_lesson(lesson_for(stall)))
 }
 

@@ -8,7 +8,7 @@ use super::replication;
 use super::statement::Statement;
 use super::write_names::{linked_entry, write_name};
 use crate::cause::Topic;
-use crate::explain::{committed_entry, entry_on, holders, is_superseded, stored_log};
+use crate::explain::{committed_entry, delivers, entry_on, holders, is_superseded, stored_log};
 use crate::milestone::{LogEntry, Milestone, Reached, Retry, doomed_writes};
 use crate::raft::{Payload, ReplicaId, ReplicaSet};
 use crate::report::entry_names::write_text;
@@ -61,7 +61,7 @@ fn commit_reason(moment: &Moment<'_>, write: &LogEntry) -> Option<Sentence> {
     let missing_voters = || voters.all().iter().filter(lacks_write);
     let down_voters: ReplicaSet = missing_voters().filter(|&id| sim.replica(id).is_none()).collect();
     let absent_voters: ReplicaSet = missing_voters()
-        .filter(|&id| down_voters.contains(id) || sim.is_paused(id) || sim.is_blocked(leader, id))
+        .filter(|&id| down_voters.contains(id) || sim.is_paused(id) || !delivers(sim, leader, id))
         .collect();
     Some(if voters.all() == ReplicaSet::only(leader) {
         tr!("because-only-voter", node = language().who(leader)).capital()

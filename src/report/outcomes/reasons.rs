@@ -20,6 +20,7 @@ pub(super) fn obstacle_sentence(phrases: Phrases, obstacle: Obstacle) -> Sentenc
         Obstacle::Down => tr!("outcome-down"),
         Obstacle::Paused => tr!("outcome-paused"),
         Obstacle::NotAVoter => tr!("outcome-not-a-voter"),
+        Obstacle::NewDisk => tr!("outcome-new-disk"),
         Obstacle::ShuttingDown => tr!("outcome-shutting-down"),
         Obstacle::Voted { candidate } => tr!("outcome-voted", node = language().who(candidate)),
         Obstacle::PastTerm => tr!("outcome-past-term", term_word = phrases.terminology().epoch),

@@ -3,12 +3,12 @@
 
 use super::event::{describe, describe_fully, describe_note, describe_protection};
 use super::{factors, obstacles};
-use crate::cause::{Chain, EntryId, Event, Inquiry, Link, Loss, ResultQuestion, Topic, Vacancy, VacantTerms};
+use crate::cause::{Chain, EntryId, Event, Inquiry, Link, Loss, ResultQuestion, Topic};
 use crate::explain::{commits_older_by_count, entry_on};
 use crate::outcome::candidate_status::candidate_status;
 use crate::raft::{Payload, ReplicaId, ReplicaSet, RoleKind, RuleChange, Value, Variant};
 use crate::report::entry_names::{initial_entry_name, write_text};
-use crate::report::narration::defeat::describe_defeat;
+use crate::report::narration::defeat::{describe_defeat, describe_vacancies};
 use crate::report::narration::{requests, stall, violation};
 use crate::report::values::format_value;
 use crate::report::wording::{self, language};
@@ -175,17 +175,8 @@ pub fn link_sentence(inquiry: &Inquiry, chain_link: &Link) -> Sentence {
         {
             describe_fully(session, chain_link.step)
         }
-        Event::StartedElection { term, follows: Some(VacantTerms { first, last, reason }), .. } => {
-            let reason = tr!(match reason {
-                Vacancy::NoCandidate => "cause-vacant-no-candidate",
-                Vacancy::SplitVote => "cause-vacant-split",
-                Vacancy::LogBehind => "cause-vacant-log-behind",
-                Vacancy::UncountedVotes => "cause-vacant-uncounted",
-                Vacancy::TooFewVotes => "cause-vacant-too-few",
-            });
-            let (term, first_term, last_term) = (phrases.term(term), phrases.term(first), phrases.term(last));
-            let message_id = if first == last { "cause-vacant-term" } else { "cause-vacant-terms" };
-            tr!(message_id, first = first_term, last = last_term, reason = reason, node = node_name, term = term)
+        Event::StartedElection { term, .. } if let Some(vacancies) = describe_vacancies(phrases, &chain_link.vacant_terms) => {
+            tr!("cause-vacant-terms", vacancies, node = node_name, term = phrases.term(term))
         }
         Event::StartedElection { term, told_by: Some(leader), .. } => {
             let message_id = if is_kraft { "cause-successor" } else { "cause-timeout-now" };

@@ -177,7 +177,6 @@ impl Phrases {
                 tr!(for self, "reason-stale-leader", term = term_name(term))
             }
             Reason::Asks { votes, need } => tr!(for self, "reason-candidate", votes, need),
-            Reason::CannotWin => tr!(for self, "reason-cannot-win", term_word = self.terminology().epoch),
             Reason::Follows(leader) => tr!(for self, "reason-follows", leader),
             // A long list of voters is replaced with their number.
             Reason::Observes { voters } if voters.len() > 5 => {

@@ -1,98 +1,413 @@
-//! What the election by hand says about a vote is what happens when that vote is delivered.
+//! What the election by hand says after each move is true, and each move changes what it says.
+//!
+//! With three nodes, every state within some moves of the start is visited. Five nodes get random sequences.
 
-use super::facts::{has_role, id, term};
+use super::elections::{is_hopeless, wins_with_help};
+use super::facts::{Template, has_role, id, leaders, named_nodes, status, term, those};
+use super::headlines;
 use super::report::Report;
+use super::results::Results;
+use super::trials::{deliver, final_leaders};
 use crate::properties::random::Random;
-use crate::properties::script::open_link;
-use crate::seeds::seeds;
+use crate::seeds::{is_quick, seeds};
 use raftwerk::internal::lesson::story::Vocabulary;
 use raftwerk::internal::page::{election_text, story_callout};
-use raftwerk::raft::{RoleKind, Traffic, Verdict};
+use raftwerk::internal::report::headline;
+use raftwerk::raft::{AnyKind, MessageSummary, RoleKind, Traffic, Verdict};
+use raftwerk::scenario::Run;
 use raftwerk::session::Session;
-use raftwerk::sim::{Command, EventName, Sim, TraceEventKind};
+use raftwerk::sim::{Command, FlightName, Sim, TraceEventKind};
+use std::collections::BTreeSet;
+use std::sync::LazyLock;
 
-const COUNTS: &str = "A vote counts once it reaches the candidate.";
-const STALE: &str = "This vote won’t count, because its candidate has already left term N.";
-const SPARE: &str = "This vote isn’t needed, because its candidate has already won term N.";
-const LEADER_VOTES: &str = "A leader that sees a later term steps down, and votes like any other node.";
-const STEPS_DOWN: &str = "A leader that sees a later term steps down.";
-const RULES: [&str; 5] = [COUNTS, STALE, SPARE, LEADER_VOTES, STEPS_DOWN];
+/// The number of moves up to which all states are visited: in CI, and with all seeds.
+const QUICK_DEPTH: usize = 5;
+const FULL_DEPTH: usize = 7;
 
-fn heading(session: &Session) -> String {
-    story_callout(session, Vocabulary::Terms).map(|callout| callout.heading()).unwrap_or_default()
+#[derive(Clone, Copy, Debug, PartialEq)]
+struct Message {
+    name: FlightName,
+    from: u8,
+    to: u8,
+    summary: MessageSummary<AnyKind>,
 }
 
-fn audit_delivery(session: &Session, before: &Sim, node: u8, report: &mut Report) {
-    let sim = session.sim();
-    let steps_down = has_role(before, node, RoleKind::Leader) && !has_role(sim, node, RoleKind::Leader);
-    let vote = sim.last_step().iter().find_map(|event| match event.kind {
-        TraceEventKind::Sent { to, number, summary, .. } if summary.verdict == Verdict::Granted => Some((to, number)),
-        _ => None,
-    });
-    let heading = heading(session);
-    if heading.contains("gets my vote") != vote.is_some() || heading.contains(" down") != steps_down {
-        report.fault(session, "the callout omits or invents a decision".into(), || heading);
-    }
-    let mut expected = steps_down.then_some(STEPS_DOWN);
-    if let Some((candidate, number)) = vote {
-        let mut future = session.clone();
-        future.act(Command::RunNow { event: (id(node), candidate, number, false).into() }).expect("it is in flight");
-        let has_vote = |sim: &Sim| sim.votes(candidate).is_some_and(|tally| tally.granted.contains(id(node)));
-        let has_won = has_role(sim, candidate.0 + 1, RoleKind::Leader) && term(sim, candidate.0 + 1) == term(sim, node);
-        let leads = |sim| has_role(sim, candidate.0 + 1, RoleKind::Leader);
-        let counts = has_vote(future.sim()) && !has_vote(sim) || leads(future.sim()) && !leads(sim);
-        expected = Some(match (has_won, counts) {
-            (false, false) => STALE,
-            _ if steps_down => LEADER_VOTES,
-            (true, _) => SPARE,
-            (false, true) => COUNTS,
-        });
-    }
-    // Once the latest term is decided, the sentence explains that result instead of the step.
-    let text = election_text(session);
-    if text.headline.contains("is the leader") || text.headline.starts_with("Split vote") {
-        return;
-    }
-    let rule = text.explanation.replace(&format!("term {}.", term(sim, node)), "term N.");
-    report.reach(&rule, || text.explanation.clone());
-    if RULES.into_iter().find(|&known| known == rule) != expected {
-        report.fault(session, format!("expected {expected:?}"), || rule);
-    }
+#[derive(Clone, Copy, Debug, PartialEq)]
+enum Move {
+    TimeOut(u8),
+    Crash(u8),
+    Restart(u8),
+    Deliver(Message),
+    Drop(Message),
 }
 
-#[test]
-fn the_election_by_hand_tells_each_vote_and_what_becomes_of_it() {
-    let mut report = Report::default();
-    for seed in seeds(200) {
-        let mut random = Random::new(seed);
-        let mut session = Session::newcomer();
-        for _ in 0..40 {
-            let before = session.sim().clone();
-            let votes = before.flights().filter(|(_, flight)| flight.message.summary().traffic() == Traffic::Votes);
-            let arrows: Vec<_> = votes.map(|(key, _)| (key.from, key.to, key.number, key.is_copy)).collect();
-            if !arrows.is_empty() && random.below(8) > 0 {
-                let arrow @ (_, receiver, ..) = random.pick(&arrows);
-                session.act(Command::RunNow { event: EventName::from(arrow) }).expect("it is in flight");
-                audit_delivery(&session, &before, receiver.0 + 1, &mut report);
-            } else if let Some(event) = before.campaign(id(random.pick(&[1, 2, 3, 4, 5]))) {
-                session.act(Command::RunNow { event }).expect("the timer is running");
+impl Move {
+    fn command(self, sim: &Sim) -> Command {
+        match self {
+            Self::TimeOut(node) => Command::RunNow { event: sim.campaign(id(node)).expect("its timer runs") },
+            Self::Crash(node) => Command::Crash { replica: id(node), keep_unflushed: false },
+            Self::Restart(node) => Command::Restart { replica: id(node), is_wiped: false },
+            Self::Deliver(message) => Command::RunNow { event: message.name.into() },
+            Self::Drop(Message { name: (from, to, number, is_copy), .. }) => {
+                Command::Drop { from, to, number, is_copy }
             }
         }
     }
-    report.finish(RULES.into_iter().map(str::to_owned));
+
+    /// Whether both do the same to two messages between the same nodes, which the same words can describe.
+    fn repeats(self, earlier: Self) -> bool {
+        match (self, earlier) {
+            (Self::Deliver(one), Self::Deliver(other)) | (Self::Drop(one), Self::Drop(other)) => {
+                (one.from, one.to) == (other.from, other.to)
+            }
+            _ => false,
+        }
+    }
+}
+
+fn arrows(sim: &Sim) -> Vec<Message> {
+    let messages = sim.flights().map(|(key, flight)| Message {
+        name: (key.from, key.to, key.number, key.is_copy),
+        from: key.from.0 + 1,
+        to: key.to.0 + 1,
+        summary: flight.message.summary(),
+    });
+    messages.filter(|message| message.summary.traffic() == Traffic::Votes).collect()
+}
+
+fn node_moves(sim: &Sim) -> Vec<Move> {
+    let moves_of = |node| match status(sim, node).map(|status| status.role) {
+        None => vec![Move::Restart(node)],
+        Some(RoleKind::Leader) => vec![Move::Crash(node)],
+        Some(_) => vec![Move::TimeOut(node), Move::Crash(node)],
+    };
+    (1..=sim.replicas()).flat_map(moves_of).collect()
+}
+
+/// One sentence about a move.
+struct Claim<'a> {
+    before: &'a Sim,
+    sim: &'a Sim,
+    made: Move,
+    parts: Vec<String>,
+}
+
+impl Claim<'_> {
+    fn node(&self, index: usize) -> u8 {
+        *named_nodes(&self.parts[index]).first().expect("a node")
+    }
+
+    fn term(&self, index: usize) -> u32 {
+        self.parts[index].parse().expect("a term")
+    }
+
+    fn message(&self) -> Option<Message> {
+        if let Move::Deliver(message) | Move::Drop(message) = self.made { Some(message) } else { None }
+    }
+
+    /// Whether the placeholders name the receiver and the sender of the delivered message.
+    fn is_delivery(&self, receiver: usize, sender: usize) -> bool {
+        matches!(self.made, Move::Deliver(it) if (it.to, it.from) == (self.node(receiver), self.node(sender)))
+    }
+
+    /// The cluster if the message had been delivered instead of dropped.
+    fn if_delivered(&self) -> Option<Sim> {
+        let Move::Drop(message) = self.made else { return None };
+        let mut sim = self.before.clone();
+        deliver(&mut sim, message.name).then_some(sim)
+    }
+
+    /// Whether the message has left its receiver as it was, and has caused no other.
+    fn has_changed_nothing(&self) -> bool {
+        let Some(Message { to, .. }) = self.message() else { return false };
+        let state = |sim: &Sim| (status(sim, to), sim.votes(id(to)));
+        state(self.before) == state(self.sim) && self.sim.flights().count() + 1 == self.before.flights().count()
+    }
+
+    /// The response that the move has caused.
+    fn response(&self) -> Option<Message> {
+        let (sender, request) = (self.message()?.to, self.message()?);
+        let sent = self.sim.last_step().iter().find_map(|event| match event.kind {
+            TraceEventKind::Sent { to, number, .. } if to == id(request.from) => Some((id(sender), to, number, false)),
+            _ => None,
+        })?;
+        arrows(self.sim).into_iter().find(|message| message.name == sent)
+    }
+
+    /// The candidate of the vote that was just cast, and whether that vote counts when it is delivered.
+    fn vote_and_result(&self) -> Option<(u8, bool)> {
+        let vote = self.response().filter(|message| message.summary.verdict == Verdict::Granted)?;
+        let mut future = self.sim.clone();
+        deliver(&mut future, vote.name);
+        let standing = |sim: &Sim| {
+            let has_vote = sim.votes(id(vote.to)).is_some_and(|tally| tally.granted.contains(id(vote.from)));
+            (has_vote && has_role(sim, vote.to, RoleKind::Candidate), has_role(sim, vote.to, RoleKind::Leader))
+        };
+        Some((vote.to, standing(&future) != standing(self.sim)))
+    }
+
+    fn is_vote_in_vain(&self, is_cause: impl Fn(u8) -> bool) -> bool {
+        self.vote_and_result().is_some_and(|(candidate, counts)| !counts && is_cause(candidate))
+    }
+
+    fn has_refused(&self) -> bool {
+        self.response().is_some_and(|message| message.summary.verdict == Verdict::Refused)
+    }
+
+    /// Whether the first node has left a role for a later term.
+    fn has_left(&self, role: RoleKind) -> bool {
+        let node = self.node(0);
+        has_role(self.before, node, role)
+            && has_role(self.sim, node, RoleKind::Follower)
+            && term(self.before, node) < term(self.sim, node)
+    }
+
+    fn has_won(&self, node: u8, won_term: u32) -> bool {
+        leaders(self.sim).contains(&node) && !leaders(self.before).contains(&node) && term(self.sim, node) == won_term
+    }
+
+    fn has_restarted_with(&self, vote: Option<u8>) -> bool {
+        let node = self.node(0);
+        self.made == Move::Restart(node)
+            && has_role(self.sim, node, RoleKind::Follower)
+            && status(self.sim, node).and_then(|status| status.voted) == vote.map(id)
+            && term(self.sim, node) == self.parts.get(1).map_or(0, |_| self.term(1))
+    }
+
+    fn is_counted(&self, verdict: Verdict) -> bool {
+        let tally = self.sim.votes(id(self.node(0))).unwrap_or_default();
+        let voters = if verdict == Verdict::Granted { tally.granted } else { tally.refused };
+        self.is_delivery(0, 1) && voters.contains(id(self.node(1)))
+    }
+}
+
+type Check = fn(&Claim<'_>) -> bool;
+
+const SENTENCES: &[(&str, Check)] = &[
+    ("Time is divided into terms, and each begins with an election", |it| it.before.steps() == 0),
+    ("{nodes} votes for itself and asks the others for their votes", |it| {
+        it.made == Move::TimeOut(it.node(0)) && term(it.sim, it.node(0)) == 1
+    }),
+    ("{nodes} is now a candidate in term {n}, where votes from earlier terms don’t count", |it| {
+        it.made == Move::TimeOut(it.node(0)) && term(it.sim, it.node(0)) == it.term(1)
+    }),
+    ("Nobody is told that {nodes} has crashed", |it| it.made == Move::Crash(it.node(0))),
+    ("{nodes} has crashed, but the messages that it has sent can still arrive", |it| {
+        it.made == Move::Crash(it.node(0)) && it.sim.flights().any(|(key, _)| key.from == id(it.node(0)))
+    }),
+    ("{nodes} is back as a follower", |it| it.has_restarted_with(None)),
+    ("{nodes} is back as a follower, and remembers term {n}", |it| it.has_restarted_with(None)),
+    ("{nodes} is back as a follower, and remembers term {n} and its vote for itself", |it| {
+        it.has_restarted_with(Some(it.node(0)))
+    }),
+    ("{nodes} remembers term {n} and its vote for {nodes}, so it cannot vote for another", |it| {
+        it.has_restarted_with(Some(it.node(2)))
+    }),
+    ("{nodes}’s (request to|vote for|refusal to) {nodes} is lost", |it| {
+        let verdict = match it.parts[1].as_str() {
+            "request to" => Verdict::Request,
+            "vote for" => Verdict::Granted,
+            _ => Verdict::Refused,
+        };
+        matches!(it.made, Move::Drop(lost) if (lost.from, lost.to, lost.summary.verdict) == (it.node(0), it.node(2), verdict))
+    }),
+    ("That does no harm, because it could not have changed the result", |it| {
+        it.if_delivered().is_some_and(|sim| final_leaders(sim) == final_leaders(it.sim.clone()))
+    }),
+    ("{nodes} can still win", |it| wins_with_help(it.sim, it.node(0))),
+    ("{nodes} needed it to reach a majority", |it| {
+        wins_with_help(it.before, it.node(0)) && is_hopeless(it.sim, it.node(0), &mut Report::default())
+    }),
+    ("{nodes} stays the leader, because it has not heard of term {n}", |it| {
+        let is_deposed = |sim: Sim| !leaders(&sim).contains(&it.node(0)) && term(&sim, it.node(0)) == it.term(1);
+        leaders(it.sim).contains(&it.node(0)) && it.if_delivered().is_some_and(is_deposed)
+    }),
+    ("{nodes} is down, so {nodes}’s message is lost", |it| {
+        it.is_delivery(0, 1) && status(it.sim, it.node(0)).is_none() && it.has_changed_nothing()
+    }),
+    ("{nodes} has left term {n} behind, so {nodes}’s response changes nothing", |it| {
+        it.is_delivery(0, 2) && it.term(1) < term(it.sim, it.node(0)) && it.has_changed_nothing()
+    }),
+    ("{nodes} has already won, so {nodes}’s response changes nothing", |it| {
+        it.is_delivery(0, 1) && leaders(it.before).contains(&it.node(0)) && it.has_changed_nothing()
+    }),
+    ("{nodes} is no longer waiting for {nodes}’s response, so it changes nothing", |it| {
+        it.is_delivery(0, 1) && has_role(it.sim, it.node(0), RoleKind::Follower) && it.has_changed_nothing()
+    }),
+    ("A vote counts once it reaches the candidate", |it| it.vote_and_result().is_some_and(|(_, counts)| counts)),
+    ("This vote won’t count, because its candidate has already left term {n}", |it| {
+        it.is_vote_in_vain(|candidate| term(it.sim, candidate) > it.term(0))
+    }),
+    ("This vote isn’t needed, because its candidate has already won term {n}", |it| {
+        it.is_vote_in_vain(|candidate| leaders(it.sim).contains(&candidate) && term(it.sim, candidate) == it.term(0))
+    }),
+    ("This vote won’t count, because {nodes} is no longer a candidate", |it| {
+        it.is_vote_in_vain(|candidate| candidate == it.node(0) && !has_role(it.sim, candidate, RoleKind::Candidate))
+    }),
+    ("Each node can vote for only one candidate per term", |it| {
+        let has_other_vote = |request: Message| {
+            status(it.before, request.to).is_some_and(|voter| {
+                voter.epoch == request.summary.epoch && voter.voted.is_some_and(|voted| voted != id(request.from))
+            })
+        };
+        it.has_refused() && it.message().is_some_and(has_other_vote)
+    }),
+    ("Messages from earlier terms no longer count", |it| {
+        it.has_refused() && it.message().is_some_and(|request| request.summary.epoch < term(it.before, request.to))
+    }),
+    ("{nodes} sees a later term, so it steps down", |it| it.has_left(RoleKind::Leader)),
+    ("{nodes} sees a later term, so it gives up its own election", |it| it.has_left(RoleKind::Candidate)),
+    ("{nodes} is now in term {n}", |it| it.has_left(RoleKind::Follower) && term(it.sim, it.node(0)) == it.term(1)),
+    ("{nodes} receives a vote from {nodes}", |it| it.is_counted(Verdict::Granted)),
+    ("{nodes} receives a rejection from {nodes}", |it| it.is_counted(Verdict::Refused)),
+    ("No other node can win term {n}", |it| it.message().is_some_and(|vote| it.has_won(vote.to, it.term(0)))),
+    ("{nodes} has won term {n}", |it| it.has_won(it.node(0), it.term(1))),
+];
+
+/// A moment of the election, with what the audit needs of its past.
+#[derive(Clone)]
+struct Visit {
+    session: Session,
+    results: Results,
+    last_move: Option<Move>,
+    text: String,
+    callout: Option<String>,
+}
+
+impl Visit {
+    fn new(replicas: u8) -> Self {
+        let session = Session::from_run(Run::newcomer().resized(replicas)).expect("the run opens");
+        Self { results: Results::new(&session), session, last_move: None, text: String::new(), callout: None }
+    }
+
+    /// Makes a move, and checks what the page says then.
+    fn after(&self, made: Move, report: &mut Report) -> Self {
+        static TEMPLATES: LazyLock<Vec<Template>> =
+            LazyLock::new(|| SENTENCES.iter().map(|(text, _)| Template::new(text)).collect());
+        let (before, mut session, mut results) = (self.session.sim(), self.session.clone(), self.results.clone());
+        session.act(made.command(before)).expect("the move is possible");
+        results.observe(&session);
+        let (sim, shown, statement) = (session.sim(), election_text(&session), headline(&session));
+        let text = format!("{} {} {}", shown.headline, shown.explanation, shown.instruction);
+        let callout = story_callout(&session, Vocabulary::Terms).map(|callout| callout.quotation());
+        let mut require = |holds: bool, fault: &str| {
+            if !holds {
+                report.fault(&session, fault.to_owned(), || format!("{made:?}: {text} {callout:?}"));
+            }
+        };
+
+        let office = |sim: &Sim, node| {
+            status(sim, node).filter(|it| it.role != RoleKind::Follower).map(|it| (it.role, it.epoch))
+        };
+        let changes_office = !those(sim, |node| office(before, node) != office(sim, node)).is_empty();
+        let is_repetition = self.last_move.is_some_and(|earlier| made.repeats(earlier));
+        require(!changes_office || text != self.text, "a candidate or a leader comes or goes without a word");
+        require(text != self.text || callout != self.callout || is_repetition, "a move changes nothing on the page");
+        require(shown.headline == statement.text.plain(&[]), "Simple has another headline");
+        require(!text.contains("There is no leader") || leaders(sim).is_empty(), "a leader is overlooked");
+        require(
+            !text.contains("cannot win") || !statement.reason.is_empty() || !text.starts_with("Node"),
+            "a defeat has no reason",
+        );
+        let running_count = those(sim, |node| status(sim, node).is_some()).len();
+        require(
+            !text.contains("elect another") || 2 * (running_count - 1) > sim.replicas().into(),
+            "the instruction cannot succeed",
+        );
+        let quotation = callout.clone().unwrap_or_default();
+        let claim = |parts| Claim { before, sim, made, parts };
+        let steps_down = matches!(made, Move::Deliver(_)) && !leaders(before).is_subset(&leaders(sim));
+        require(
+            quotation.contains("gets my vote") == claim(Vec::new()).vote_and_result().is_some()
+                && quotation.contains(" down") == steps_down,
+            "the callout omits or invents a decision",
+        );
+
+        let reason = statement.reason.plain(&[]);
+        let about_move = shown.explanation.strip_prefix(&reason).unwrap_or(&shown.explanation);
+        for sentence in about_move.split('.').map(str::trim).filter(|sentence| !sentence.is_empty()) {
+            let found =
+                TEMPLATES.iter().zip(SENTENCES).find_map(|(template, row)| Some((template.read(sentence)?, row)));
+            let Some((parts, &(name, check))) = found else {
+                report.fault(&session, "an unknown sentence".to_owned(), || text.clone());
+                continue;
+            };
+            report.reach(name, || text.clone());
+            if !check(&claim(parts)) {
+                report.fault(&session, format!("false: {name}"), || format!("{made:?}: {text}"));
+            }
+        }
+        if report.is_new(format!("{} {} {reason}", describe(sim, &[1, 2, 3, 4, 5]), shown.headline)) {
+            headlines::audit(&session, &results, report);
+        }
+        Self { session, results, last_move: Some(made), text, callout }
+    }
+}
+
+/// The state of a cluster, in which each node gets the number at its place in `names`.
+fn describe(sim: &Sim, names: &[u8]) -> String {
+    let name = |node: u8| names[usize::from(node) - 1];
+    let set = |voters: raftwerk::raft::ReplicaSet| voters.iter().map(|it| name(it.0 + 1)).collect::<BTreeSet<_>>();
+    let mut parts: Vec<String> = (1..=sim.replicas())
+        .map(|node| {
+            let (stored, tally) = (sim.status(id(node)).expect("a node"), sim.votes(id(node)).unwrap_or_default());
+            let (role, vote) = (status(sim, node).map(|it| it.role), stored.voted.map(|it| name(it.0 + 1)));
+            let leader = status(sim, node).and_then(|it| it.leader).map(|it| name(it.0 + 1));
+            format!("{:?}", (name(node), role, stored.epoch, vote, leader, set(tally.granted), set(tally.refused)))
+        })
+        .collect();
+    let messages = sim
+        .flights()
+        .map(|(key, flight)| format!("{:?}", (name(key.from.0 + 1), name(key.to.0 + 1), flight.message.summary())));
+    parts.extend(messages);
+    parts.sort();
+    parts.concat()
+}
+
+/// Two states are equal if only the numbers of their three nodes differ.
+fn canonical_state(sim: &Sim) -> String {
+    let renamings = [[1, 2, 3], [1, 3, 2], [2, 1, 3], [2, 3, 1], [3, 1, 2], [3, 2, 1]];
+    renamings.iter().map(|names| describe(sim, names)).min().expect("a renaming")
 }
 
 #[test]
-fn a_vote_for_a_term_that_its_candidate_has_left_will_not_count() {
-    let session = open_link("1.AAEBAQMA3AsBuBcC6AcABQcCBQMAAQEDAAAAAwMBAAABAwEAAAICAQIBAAAAAAM1KGkIAwAAAdif0a4HY8rmyQ");
-    assert_eq!(election_text(&session).explanation, STALE.replace('N', "1"));
+fn the_text_is_true_and_moves_on_in_every_state_of_three_nodes() {
+    let mut report = Report::default();
+    let mut frontier = vec![Visit::new(3)];
+    let (mut known_states, mut move_count) = (BTreeSet::from([canonical_state(frontier[0].session.sim())]), 0);
+    let last_depth = if is_quick() { QUICK_DEPTH } else { FULL_DEPTH };
+    for depth in 1..=last_depth {
+        for visit in std::mem::take(&mut frontier) {
+            let sim = visit.session.sim();
+            let message_moves = arrows(sim).into_iter().flat_map(|arrow| [Move::Deliver(arrow), Move::Drop(arrow)]);
+            for made in node_moves(sim).into_iter().chain(message_moves) {
+                let next = visit.after(made, &mut report);
+                move_count += 1;
+                if known_states.insert(canonical_state(next.session.sim())) && depth < last_depth {
+                    frontier.push(next);
+                }
+            }
+        }
+        println!("depth {depth}: {} states, {move_count} moves", known_states.len());
+    }
+    report.finish(std::iter::empty());
 }
 
 #[test]
-fn a_leader_steps_down_and_votes_at_once() {
-    let session = open_link(
-        "1.ASVLuwmAQBRL8jjegQM4ictZuoi9Yu8w1uIEItgYzgRCyIdk4Oi497oSJVUSbEj8yCBAmZBooQOFXQiO3LTZMI3r_T7VP57bvNQP83CZkw",
-    );
-    assert_eq!(election_text(&session).explanation, LEADER_VOTES);
-    assert_eq!(heading(&session), "I’ve just stepped down because term 2 has begun. ✓ Node 2 gets my vote.");
+fn the_text_is_true_and_moves_on_in_random_elections_of_five_nodes() {
+    let mut report = Report::default();
+    for seed in seeds(200) {
+        let (mut random, mut visit) = (Random::new(seed), Visit::new(5));
+        for _ in 0..50 {
+            let (arrows, node_moves) = (arrows(visit.session.sim()), node_moves(visit.session.sim()));
+            let choice_count = random.pick(&[6, 20]);
+            let made = match random.below(choice_count) {
+                1 if !arrows.is_empty() => Move::Drop(random.pick(&arrows)),
+                2.. if !arrows.is_empty() => Move::Deliver(random.pick(&arrows)),
+                _ => random.pick(&node_moves),
+            };
+            visit = visit.after(made, &mut report);
+        }
+    }
+    report.finish(SENTENCES.iter().map(|&(text, _)| text.to_owned()));
 }

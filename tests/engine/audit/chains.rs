@@ -575,6 +575,7 @@ pub fn audit_chain(session: &Session, past: &Past, chain: &Value, report: &mut R
             report.fault(session, format!("a false link: {code}"), || format!("{link}\n{}", text(chain)));
         }
     }
+    super::defeats::audit_chain(session, chain, report);
     if let Err(fault) = omissions::audit(session, past, chain, report) {
         report.fault(session, fault.into(), || text(chain));
     }

@@ -3,6 +3,7 @@
 use super::facts::{Nodes, Template, holders, is_quorum, is_same, log, named_nodes, those};
 use super::losses::is_write;
 use super::report::Report;
+use crate::properties::script::open_link;
 use raftwerk::raft::{Entry, Payload};
 use raftwerk::session::Session;
 use raftwerk::sim::Sim;
@@ -105,4 +106,19 @@ pub fn audit(session: &Session, headline: &str, offset: u64, report: &mut Report
 
 pub fn expected() -> impl Iterator<Item = String> {
     HEADLINES.into_iter().map(|(name, _)| name.to_owned())
+}
+
+#[test]
+fn a_write_that_its_replaced_leader_can_still_commit_is_not_said_to_wait() {
+    // Node 2 has won term 2 with x = 1 in its log, and a late copy of x = 1 then lets node 1 commit it in term 1.
+    let mut session = open_link(
+        "1.AX1QPUsDQRDdryOCBjsFIWZKi-MgEQuFkEIsbOxELEQ2uZU7uLuNd5ucaS3s_BW2FpZaKv4MrdIICin0BzhzuTq78NjdefPem-WSK_axyp83xVdjnXHJvYby2owvXW22fLUlZ4wL3EygJIJHoBA8jiAJBIHiFUUQhUAQKEEUQRRBHYJ4gq1xjIVPkgqSKa4IPMmwnSmFfUwJchNkJMhSUQJvEUOSqKzi7d2Wp6-9o_2t-9-N6Z1I3j8fvq9hfrG9M2vO_x4bvHV5YkMDXYh0AaXNwJk8hW4AhxrPkQGbhJAYHZrch4yoHR8KFycJDG2axg5uoAedPpzZMTJdpB0MDGgY5XaQmLTPVlr4Qy8_b7PVJmdP_NwUAVSeuxAXtVRc-5K2BRTVw6EZuaJKkGhn0Gw09UFnYR0CH8ZZRciNCeDYkVik8zQxRXGwINFQGMlCRENUOelWxpkPNseME4uueHdRXS2rISI9MZCbq3FhwuAffXVf9A",
+    );
+    while session.sim().committed_log().end_offset() == 0 {
+        assert!(session.step());
+    }
+    assert_eq!(session.sim().committed_log().last_epoch(), 1);
+    let mut report = Report::default();
+    super::audit_headlines(session.run(), &mut report);
+    report.finish(std::iter::empty());
 }

@@ -6,6 +6,7 @@ use super::facts::{
 };
 use super::report::{Exemption, Report};
 use super::results::write_name;
+use super::trials::wins_by_asking_again;
 use super::{disks, pauses, runs, staging};
 use crate::properties::random::{Random, try_apply};
 use crate::seeds::{sample, seeds};
@@ -57,10 +58,11 @@ const LOG_REASON: &str = "too many voters have more up-to-date logs";
 
 const CUT_OFF_REASON: &str = "it cannot reach a majority";
 const ONE_WAY_REASON: &str = "too few votes can get back to it";
+const ASKS_ONCE_REASON: &str = "too many messages were lost, and in this simulator a candidate asks only once";
 pub const OUTRANKED: &str = "a leader outranks a candidate of a later term";
 
 /// The words that identify each reason, and its meaning.
-const REASONS: [(&str, Fact); 13] = [
+const REASONS: [(&str, Fact); 14] = [
     ("voted for itself", |sim, voter, candidate, _| rival_vote(sim, voter, candidate) == Some(voter)),
     ("voted for themselves", |sim, voter, candidate, _| rival_vote(sim, voter, candidate) == Some(voter)),
     ("voted for other candidates", |sim, voter, candidate, _| rival_vote(sim, voter, candidate).is_some()),
@@ -80,6 +82,12 @@ const REASONS: [(&str, Fact); 13] = [
     ("paused and disconnected", |sim, voter, candidate, _| {
         sim.is_paused(id(voter)) && !is_linked(sim, voter, candidate)
     }),
+    ("again after a lost message", |sim, voter, candidate, _| {
+        sim.settings().protocol.family() == Family::Classic
+            && is_running(sim, voter)
+            && is_linked(sim, voter, candidate)
+            && wins_by_asking_again(sim, candidate)
+    }),
     ("not coming", |sim, voter, candidate, _| {
         // A late pre-vote looks like a vote, but its sender has not voted in this term.
         sim.status(id(voter)).is_none_or(|it| it.voted != Some(id(candidate)) || it.epoch < term(sim, candidate))
@@ -96,7 +104,7 @@ fn leaves_no_majority(sim: &Sim, candidate: u8, lost: &Nodes) -> bool {
 }
 
 /// Whether the reasons are true, and enough to defeat the candidate.
-fn explains_defeat(sim: &Sim, candidate: u8, reasons: &str, report: &mut Report) -> bool {
+pub fn explains_defeat(sim: &Sim, candidate: u8, reasons: &str, report: &mut Report) -> bool {
     static SUBJECT: LazyLock<Regex> = LazyLock::new(|| Regex::new(r"nodes? [0-9]+(?:(?:, | and )[0-9]+)*").unwrap());
     static CLAUSE_END: LazyLock<Regex> = LazyLock::new(|| Regex::new("([a-z]|node [0-9]+), (?:and )?").unwrap());
     let is_out_of_reach = |voter| voter != candidate && !is_linked(sim, voter, candidate);
@@ -108,6 +116,10 @@ fn explains_defeat(sim: &Sim, candidate: u8, reasons: &str, report: &mut Report)
         let lost = those(sim, |voter| is_out_of_reach(voter) || status(sim, voter).is_none());
         return leaves_no_majority(sim, candidate, &lost)
             && leaves_no_majority(sim, candidate, &unreached) == (reasons == CUT_OFF_REASON);
+    }
+    if reasons == ASKS_ONCE_REASON {
+        report.reach(reasons, || reasons.to_owned());
+        return sim.settings().protocol.family() == Family::Classic && wins_by_asking_again(sim, candidate);
     }
     // No other reason may replace this one, whatever the voters do behind the partition.
     let tally = sim.votes(id(candidate)).unwrap_or_default();
@@ -260,6 +272,11 @@ fn wins_in_some_order(sim: &Sim, candidate: u8, report: &mut Report) -> bool {
     results.any(|result| !report.skips(LONG_ROUND, result.is_none()) && result == Some(true))
 }
 
+/// Whether a candidate loses, in whatever order the messages arrive.
+pub fn is_hopeless(sim: &Sim, candidate: u8, report: &mut Report) -> bool {
+    !wins_in_some_order(sim, candidate, report)
+}
+
 fn is_asking(sim: &Sim, node: u8) -> bool {
     has_role(sim, node, RoleKind::Candidate) || has_role(sim, node, RoleKind::Prospective)
 }
@@ -277,7 +294,7 @@ fn audit_full_reasons(session: &Session, report: &mut Report) {
     for node in those(session.sim(), |node| is_asking(session.sim(), node)) {
         let is_defeated = matches!(
             candidate_status(session, id(node)),
-            CandidateStatus::TooFewVotes(_) | CandidateStatus::LogBehind | CandidateStatus::CutOff
+            CandidateStatus::TooFewVotes(_) | CandidateStatus::LogBehind | CandidateStatus::CutOff(_)
         );
         if is_defeated && !has_full_reasons(session, node, report) {
             report.fault(session, "a false reason for a defeat".to_owned(), || format!("node {node}"));
@@ -285,7 +302,7 @@ fn audit_full_reasons(session: &Session, report: &mut Report) {
     }
 }
 
-/// Whether the votes cast or the lost requests show a defeat: too few voters have a request or a grant in flight.
+/// Whether the terms, the votes cast or the lost requests show a defeat: too few voters have a request or a grant in flight.
 fn is_defeat_visible(sim: &Sim, candidate: u8) -> bool {
     let is_deciding = |voter: u8| {
         let has_message = sim.flights().any(|(key, flight)| {
@@ -293,7 +310,8 @@ fn is_defeat_visible(sim: &Sim, candidate: u8) -> bool {
             let is_request = (key.from, key.to, summary.verdict) == (id(candidate), id(voter), Verdict::Request);
             summary.traffic() == Traffic::Votes && is_request
         });
-        has_message && rival_vote(sim, voter, candidate).is_none()
+        let has_left_term = has_role(sim, candidate, RoleKind::Candidate) && term(sim, voter) > term(sim, candidate);
+        has_message && rival_vote(sim, voter, candidate).is_none() && !has_left_term
     };
     let granted = nodes(sim.votes(id(candidate)).unwrap_or_default().granted);
     !suffices(sim, &(&those(sim, is_deciding) | &granted), &voter_sets(sim, candidate), false)
@@ -498,7 +516,7 @@ fn ballots_and_verdicts_are_true_under_every_change() {
         VERDICTS
             .into_iter()
             .chain(SHARED_REASONS)
-            .chain([CUT_OFF_REASON, ONE_WAY_REASON, OUTRANKED])
+            .chain([CUT_OFF_REASON, ONE_WAY_REASON, ASKS_ONCE_REASON, OUTRANKED])
             .chain(REASONS.map(|(words, _)| words))
             .map(str::to_owned),
     );

@@ -6,6 +6,7 @@ use raftwerk::session::Session;
 use raftwerk::sim::{Command, MarkKind, PPM, Sim};
 use regex::Regex;
 use std::collections::BTreeSet;
+use std::sync::LazyLock;
 
 pub type Nodes = BTreeSet<u8>;
 
@@ -102,7 +103,25 @@ pub fn counts_older_entries(sim: &Sim) -> bool {
 pub fn headline(session: &Session) -> String {
     let statement = report::headline(session);
     let text = format!("{} {}", statement.text.plain(&[]), statement.reason.plain(&[]));
-    in_standard_terms(text.trim_end(), session.sim())
+    in_standard_terms(&as_stall(text.trim_end(), session.sim()), session.sim())
+}
+
+/// A plain cluster that lacks running nodes has a shorter headline than other stalls. The templates have the general one.
+fn as_stall(headline: &str, sim: &Sim) -> String {
+    static TEMPLATE: LazyLock<Template> = LazyLock::new(|| {
+        Template::new(
+            "(?:Only )?(None|[0-9]+) of the {n} nodes (?:is|are) running. It takes {n} to elect a leader or to commit a write.",
+        )
+    });
+    match TEMPLATE.read(headline).as_deref() {
+        Some([_, all, _]) if *all != sim.replicas().to_string() => headline.to_owned(),
+        Some([count, _, _]) if count == "None" => "New writes cannot commit. No voters are running.".to_owned(),
+        Some([count, _, need]) => {
+            let voters = if count == "1" { "voter is" } else { "voters are" };
+            format!("New writes cannot commit. Only {count} {voters} running, and {need} are needed.")
+        }
+        _ => headline.to_owned(),
+    }
 }
 
 /// The hint for a run that is stuck, or an empty text.

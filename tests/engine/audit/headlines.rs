@@ -8,7 +8,7 @@ use super::facts::{
 use super::report::Report;
 use super::results::{Fact, Results, has_name};
 use super::retries::without_retries;
-use super::{directions, earlier_terms, elections, losses, news, stalls};
+use super::{defeats, directions, earlier_terms, elections, lines, losses, news, stalls, trials};
 use raftwerk::internal::report::narration;
 use raftwerk::internal::text::{Part, Referent};
 use raftwerk::raft::{Entry, Replica, RoleKind, Variant};
@@ -167,15 +167,30 @@ impl Claim<'_> {
             }
     }
 
-    /// Whether the last placeholder says what follows for a write of an earlier term.
+    /// Whether the last placeholder says what follows for a write of an earlier term. The leader that it names must not
+    /// commit the write in its term without an entry of that term, even if the messages of older terms arrive first.
     fn has_consequence(&self) -> bool {
-        let commits_on_all = self.sim.settings().protocol.has(Variant::CommitIfOnAll);
-        let expected = if commits_on_all {
-            "may have to wait for a newer entry"
-        } else {
-            "must wait for the current term’s first entry"
+        let clause = self.last_part().replace("record", "entry");
+        if self.sim.settings().protocol.has(Variant::CommitIfOnAll) {
+            return clause == "it may have to wait for a newer entry";
+        }
+        let Some((Write { leader, .. }, offset)) = self.write().zip(self.offset) else { return false };
+        let (mut sim, own_term, mut needs_own_entry) = (self.sim.clone(), term(self.sim, leader), true);
+        let mut observe = |sim: &Sim| {
+            let Some(status) = status(sim, leader).filter(|it| (it.role, it.epoch) == (RoleKind::Leader, own_term))
+            else {
+                return;
+            };
+            let last_committed =
+                status.committed.filter(|&end| end > offset).and_then(|end| log(sim, leader).get(end - 1));
+            needs_own_entry &= last_committed.is_none_or(|entry| entry.epoch == own_term);
         };
-        self.last_part().replace("record", "entry") == expected
+        if clause == format!("node {leader} can commit it only with a new entry of its own") {
+            trials::deliver_all(&mut sim, |sim, message| trials::term_of(sim, message) < own_term, &mut observe);
+            trials::deliver_all(&mut sim, |_, _| true, &mut observe);
+            return needs_own_entry;
+        }
+        false
     }
 
     fn names_obstacle(&self) -> bool {
@@ -224,6 +239,11 @@ const HEADLINES: &[(&str, Check)] = &[
             && it.reaches_majority()
             && it.nodes(2).is_disjoint(&reached_voters)
     }),
+    ("{nodes} is the leader in term {n}. It steps down when it hears of term {n}.", |it| {
+        it.is_sole_leader()
+            && it.is_term_of(it.node(), 1)
+            && trials::is_deposed_by_term(it.sim, it.node(), it.number(2))
+    }),
     ("{nodes}, the leader, is paused.", |it| it.is_sole_leader() && it.sim.is_paused(id(it.node()))),
     ("{nodes} still leads, but (cannot reach|does not hear back from) a majority.", |it| {
         it.is_sole_leader() && directions::lacks_majority(it.sim, it.node(), it.last_part())
@@ -266,10 +286,10 @@ const HEADLINES: &[(&str, Check)] = &[
         it.write().is_some_and(|write| it.counts_copies(&write) && write.has_target() && write.needed == [it.number(3)])
             && it.names_obstacle()
     }),
-    ("{*} has reached {n} (node|controller|voter)s?. It is from an earlier term, so it {*}.", |it| {
+    ("{*} has reached {n} (node|controller|voter)s?. It is from an earlier term, so {*}.", |it| {
         it.has_consequence() && it.write().is_some_and(|write| it.counts_copies(&write) && write.is_old)
     }),
-    ("{*} has not reached a voter yet(?:. It is from an earlier term, so it {*})?.", |it| {
+    ("{*} has not reached a voter yet(?:. It is from an earlier term, so {*})?.", |it| {
         it.write().is_some_and(|write| write.voting_holders.is_empty() && write.is_old == it.has_consequence())
     }),
     ("{*} has reached a majority.", |it| it.write().is_some_and(|write| write.has_quorum() && !write.is_old)),
@@ -286,7 +306,7 @@ const HEADLINES: &[(&str, Check)] = &[
     ("{*} has reached {n} (node|controller|voter)s?. {*}.", |it| {
         it.write().is_some_and(|write| it.counts_copies(&write)) && it.names_obstacle()
     }),
-    ("{*} is on a majority, but is not committed. It is from an earlier term, so it {*}.", |it| {
+    ("{*} is on a majority, but is not committed. It is from an earlier term, so {*}.", |it| {
         it.has_consequence()
             && it.write().is_some_and(|write| write.has_quorum() && write.is_old)
             && it.offset.is_some_and(|offset| it.sim.ever_committed(offset).is_none())
@@ -350,6 +370,9 @@ pub fn audit(session: &Session, results: &Results, report: &mut Report) {
     if !brief_is_true(sim, &brief) {
         report.fault(session, "a false majority below the headline".into(), || brief.clone());
     }
+    defeats::audit_headline(session, &text, report);
+    defeats::audit_split_vote(session, &text, report);
+    lines::audit(session, report);
     if stalls::audit_facts(session, &text, report) || news::audit(session, results, &text, offset, report) {
         return;
     }

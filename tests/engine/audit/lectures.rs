@@ -38,7 +38,7 @@ fn each_part_of_figure_8_has_a_headline_that_states_its_point() {
             "x = 2 has reached 2 nodes. It needs 3, but node 1 cannot reach a majority.",
             "x = 3 is only on node 5. Nodes 1 and 2 have x = 2 at the same index.",
             "x = 2 is on a majority, but is not committed. \
-             It is from an earlier term, so it must wait for the current term’s first entry.",
+             It is from an earlier term, so node 1 can commit it only with a new entry of its own.",
             "x = 2 was overwritten, although a majority had it. \
              It was never committed, and x = 3 has replaced it on nodes 2 and 3.",
             INDIRECT_COMMIT,

@@ -8,6 +8,7 @@ use super::facts::{
 };
 use super::report::Report;
 use super::results::{Fact, Results, has_name};
+use super::trials::is_deposed_by_term;
 use raftwerk::raft::{Ballot, ClientResponse, Payload, Replica, ReplicaSet, RoleKind, Rpc, TimerKind};
 use raftwerk::session::Session;
 use raftwerk::sim::{Command, EventName, Sim, notes_of};
@@ -280,6 +281,14 @@ impl Claim<'_> {
         self.nodes(0).iter().all(|named| self.has(|fact| matches!(fact, Fact::Completed { node, .. } if node == named)))
     }
 
+    /// Whether the named nodes have new disks, with which the leader no longer counts them as voters.
+    fn have_lost_votes(&self, index: usize) -> bool {
+        let named = self.nodes(index);
+        named.is_subset(&self.nodes(0))
+            && named.iter().all(|&node| self.sim.directory(id(node)) > 1)
+            && newest_leader(self.sim).is_none_or(|leader| voters_among(self.sim, leader, &named).is_empty())
+    }
+
     /// Whether the first placeholder says truly who is a voter in the present configuration.
     fn describes_members(&self) -> bool {
         let (voters, named, sentence) = (nodes(self.sim.voters().all()), self.nodes(0), &self.parts[0]);
@@ -331,6 +340,9 @@ const LEADERSHIP: &[(&str, Check)] = &[
         let deposed = Fact::SteppedDown { node: it.node(2), later_term: Some(term(it.sim, it.node(0))) };
         it.has_won() && (it.news.contains(&&deposed) || it.sim.ended(id(it.node(2))).is_some())
     }),
+    ("{nodes} is the (new |)leader. It steps down when it hears of term {n}.", |it| {
+        it.has_won() && is_deposed_by_term(it.sim, it.node(0), it.number(2))
+    }),
     ("There is no leader. {nodes}, the previous leader, is down.", |it| {
         leaders(it.sim).is_empty() && status(it.sim, it.node(0)).is_none() && it.has_won_before(0)
     }),
@@ -352,9 +364,9 @@ const LEADERSHIP: &[(&str, Check)] = &[
     ("{nodes} did not win its pre-vote. The others still believe that they have a leader.", |it| {
         it.has_lost_pre_vote() && it.was_refused_for_leader()
     }),
-    ("{nodes} did not win its pre-vote(?:. It timed out before it had enough votes)?.", |it| it.has_lost_pre_vote()),
-    ("{nodes} did not win term {n}(?:. It timed out before it had enough votes)?.", |it| it.has_lost_term()),
-    ("{nodes} did not win (?:its pre-vote|term [0-9]+). {*}.", |it| it.has_lost_pre_vote() || it.has_lost_term()),
+    // `defeats` tests the reasons of these two, and rejects any that it does not know.
+    ("{nodes} did not win its pre-vote(?:. {*})?.", |it| it.has_lost_pre_vote()),
+    ("{nodes} did not win term {n}(?:. {*})?.", |it| it.has_lost_term()),
 ];
 
 /// The headlines that say something of a node that may be down, cut off or absent.
@@ -535,7 +547,20 @@ const CATCHING_UP: &[(&str, Check)] = &[
     ("{nodes} fetches a snapshot from {nodes}. {nodes} has discarded the records that {nodes} needs.", |it| {
         it.is_snapshot_under_way(it.node(1), it.node(0))
     }),
-    ("{nodes} (?:has|have) caught up with the leader.", |it| it.have_caught_up() && newest_leader(it.sim).is_some()),
+    ("{nodes} (?:has|have) caught up with the leader.", |it| {
+        let counts =
+            |leader| voters_among(it.sim, leader, &it.nodes(0)) == &it.nodes(0) & &nodes(it.sim.voters().all());
+        it.have_caught_up()
+            && newest_leader(it.sim).is_some_and(|leader| counts(leader) || it.sim.voters().both().is_some())
+    }),
+    (
+        "{nodes} (?:has|have) caught up with the leader. {nodes} (?:has lost its disk, so it is now an observer|have lost their disks, so they are now observers) without a vote.",
+        |it| it.have_caught_up() && it.have_lost_votes(1),
+    ),
+    (
+        "{nodes} has (?:caught up by installing a|installed the leader’s) snapshot. {nodes} has lost its disk, so it is now an observer without a vote.",
+        |it| it.has(|fact| matches!(*fact, Fact::Snapshot { node, .. } if node == it.node(0))) && it.have_lost_votes(1),
+    ),
     ("{nodes}’s log has lost {*}.", |it| {
         it.has(|fact| matches!(fact, Fact::Deleted { node, .. } if *node == it.node(0)))
     }),
@@ -561,7 +586,9 @@ pub fn audit(session: &Session, results: &Results, headline: &str, offset: Optio
 }
 
 /// Words of the sentences that the random scenes need not reach, each with the reason.
-const RARE: [(&str, &str); 7] = [
+const RARE: [(&str, &str); 9] = [
+    ("lost its disk", "it needs a KRaft voter with a new disk, which `a_kraft_voter_with_a_new_disk` has"),
+    ("when it hears of term", "it needs a vote that is overtaken by a later term, which the election by hand has"),
     ("has lost", "it needs a disk that loses acknowledged entries, which the audit of disks has"),
     ("taken a snapshot. The snapshot covers", "it needs a log that is kept after its snapshot, as with a slow disk"),
     ("both the old and the new", "it needs an election during joint consensus, which `cases` has"),

@@ -138,8 +138,9 @@ fn two_candidates_cannot_win_while_the_deciding_voter_is_paused() {
     time_out(&mut session, 2);
     assert_eq!(headline(&session), "Nodes 1 and 2 are candidates. Each needs 2 votes in all.");
     let outcome = report::outcomes(&session, 0)["excluded"][0]["text"].to_string();
-    for text in [answer(&session, 1), node_reason(&session, 1), outcome] {
-        assert!(text.contains("while node 3 is paused."), "{text}");
+    let card = report::foregone_defeat(&session, id(1)).expect("a verdict").plain(&[]);
+    for text in [answer(&session, 1), card, outcome] {
+        assert!(text.contains("while node 3 is paused"), "{text}");
     }
 }
 

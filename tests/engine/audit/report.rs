@@ -2,7 +2,7 @@
 
 use crate::seeds::is_quick;
 use raftwerk::session::Session;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// The share of fewer cases than this depends too much on chance to be limited.
 const LIMITED_CASES_MIN: u64 = 100;
@@ -20,6 +20,12 @@ struct SkipCount {
     cases: u64,
 }
 
+#[derive(Clone, Copy, Default)]
+struct Share {
+    part: u64,
+    cases: u64,
+}
+
 #[derive(Default)]
 pub struct Report {
     /// For each kind of fault, its count and its shortest example with that example's position.
@@ -27,6 +33,9 @@ pub struct Report {
     /// For each kind of statement, its first example.
     reached: BTreeMap<String, String>,
     skips: BTreeMap<Exemption, SkipCount>,
+    shares: BTreeMap<&'static str, Share>,
+    /// The costly checks that have been made.
+    checked: BTreeSet<String>,
 }
 
 impl Report {
@@ -42,6 +51,18 @@ impl Report {
         count.cases += 1;
         count.skipped += u64::from(is_skipped);
         is_skipped
+    }
+
+    /// Counts a case for a share that the report prints.
+    pub fn count(&mut self, name: &'static str, is_included: bool) {
+        let share = self.shares.entry(name).or_default();
+        share.cases += 1;
+        share.part += u64::from(is_included);
+    }
+
+    /// Whether a case comes up for the first time.
+    pub fn is_new(&mut self, case: String) -> bool {
+        self.checked.insert(case)
     }
 
     pub fn fault(&mut self, session: &Session, kind: String, detail: impl FnOnce() -> String) {
@@ -64,6 +85,9 @@ impl Report {
     pub fn finish(self, expected: impl Iterator<Item = String>) {
         for (kind, example) in &self.reached {
             println!("{kind}: {example}");
+        }
+        for (name, Share { part, cases }) in self.shares {
+            println!("SHARE {part} of {cases}: {name}");
         }
         let mut excesses = Vec::new();
         for (Exemption { reason, percent_max }, SkipCount { skipped, cases }) in self.skips {

@@ -307,6 +307,7 @@ fn facts_between(before: &Sim, after: &Sim) -> Vec<Fact> {
 }
 
 /// The results of a run so far, each with the position after its step.
+#[derive(Clone)]
 pub struct Results {
     pub facts: Vec<(u64, Fact)>,
     /// The cluster before and after the last completed step.

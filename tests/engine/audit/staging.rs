@@ -78,7 +78,7 @@ impl Lecture {
     }
 
     /// Delivers what is in flight on one link.
-    fn deliver_from(&mut self, sender: u8, receiver: u8) -> &mut Self {
+    pub fn deliver_from(&mut self, sender: u8, receiver: u8) -> &mut Self {
         for message in self.messages().into_iter().filter(|&(from, to, ..)| (from, to) == (id(sender), id(receiver))) {
             self.act(Command::RunNow { event: message.into() });
         }

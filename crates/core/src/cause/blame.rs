@@ -10,10 +10,11 @@
 use super::builder::Builder;
 use super::chain::{Blame, Effect};
 use super::factor::{Factor, FactorKind};
-use super::journal::Change;
+use super::journal::{ANY_STEP, Change, Fact};
 use super::lifetime::factors;
 use super::replay::{Episode, Replay};
 use super::verdict::{CONTINUATIONS, Evidence, FactorSet, Trial};
+use crate::explain::is_superseded;
 use crate::moves::{SeriesKind, series_at};
 use crate::sim::Command;
 use std::collections::BTreeMap;
@@ -82,6 +83,19 @@ impl Builder<'_> {
         }
     }
 
+    /// The event that has settled an effect before the chain's last one, as a crash ends a leadership long before the
+    /// successor is elected, and a commit dooms a write before it is deleted.
+    fn settling_fact(&self, effect: Effect) -> Option<&Fact> {
+        match effect {
+            Effect::Election { term, .. } => self.leadership_end(self.latest_leadership(term, ANY_STEP)?),
+            Effect::Loss { entry } => self
+                .journal
+                .first_fact(&|fact| matches!(fact.change, Change::Committed { end, .. } if end > entry.offset))
+                .filter(|commit| is_superseded(&self.sim_after_fact(commit), entry.offset, entry.entry())),
+            _ => None,
+        }
+    }
+
     /// Whether an effect follows from the faults alone, whoever leads and whenever the messages arrive.
     fn is_independent_of_timing(&self, effect: Effect) -> bool {
         // These commands take several messages to complete, so their result depends on timing.
@@ -125,7 +139,9 @@ impl Builder<'_> {
     pub fn search_for_causes(&self, effect: Effect, end: u64) -> Option<CauseSearch> {
         let (session, journal) = (self.session, self.journal);
         let onset = self.onset.min(end).max(self.earliest_replay_start());
-        let is_suspect = |factor: &Factor| self.is_suspect(factor, effect, onset, end);
+        // What comes after a result is no cause of it.
+        let result_step = self.settling_fact(effect).map_or(end, |fact| fact.step);
+        let is_suspect = |factor: &Factor| factor.step() <= result_step && self.is_suspect(factor, effect, onset, end);
         let suspects: Vec<Factor> =
             self.factors(&(self.earliest_replay_start()..end)).into_iter().filter(is_suspect).collect();
         if suspects.is_empty() {
@@ -140,10 +156,12 @@ impl Builder<'_> {
                 .filter(|(_, factor)| predicate(factor))
                 .fold(0, |factor_set, (index, _)| factor_set | 1 << index)
         };
-        let last_observed_step = factors.iter().rfind(|factor| self.matches_a_clue(factor)).map_or(0, Factor::step);
+        let last_observed_step =
+            factors.iter().rfind(|factor| is_suspect(factor) && self.matches_a_clue(factor)).map_or(0, Factor::step);
         let evidence = Evidence {
             all_factors: factor_set_where(&|_| true),
             suspects: factor_set_where(&is_suspect),
+            later_factors: factor_set_where(&|factor| factor.step() > result_step),
             observed_factors: factor_set_where(&|factor| is_suspect(factor) && self.matches_a_clue(factor)),
             // These are plausible causes even though no clue points to them.
             evident_factors: factor_set_where(&|factor| {

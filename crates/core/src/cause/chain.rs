@@ -6,6 +6,7 @@
 
 use super::deviation::{Difference, LeaderProtection};
 use super::factor::{Factor, FactorKind};
+use crate::outcome::lost_campaigns::VacantTerms;
 use crate::raft::{AnyKind, AnyNote, Entry, LogEnd, MessageSummary, Payload, ReplicaId, ReplicaSet};
 use crate::requests::{Obstacle, OpenRequest};
 use serde::Serialize;
@@ -153,27 +154,6 @@ pub enum Premise {
     ChangedRules,
 }
 
-/// Why nobody has won a term.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Vacancy {
-    NoCandidate,
-    /// A majority voted, but for different candidates.
-    SplitVote,
-    /// The voters with more up-to-date logs were enough to defeat the candidate.
-    LogBehind,
-    /// A majority voted for one candidate, which had not counted them all when the next term began.
-    UncountedVotes,
-    /// Any other election, or a series of them with different reasons.
-    TooFewVotes,
-}
-
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct VacantTerms {
-    pub first: u32,
-    pub last: u32,
-    pub reason: Vacancy,
-}
-
 /// The event at a link's node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
@@ -187,9 +167,6 @@ pub enum Event {
         is_forced: bool,
         /// The leader whose TimeoutNow or EndQuorumEpoch request ended the wait early.
         told_by: Option<ReplicaId>,
-        /// The terms since the previous leader's, if there are any.
-        #[serde(skip)]
-        follows: Option<VacantTerms>,
     },
     RequestedPreVotes {
         is_forced: bool,
@@ -399,6 +376,8 @@ pub struct Link {
     /// Whether it is one of the causes of [`Chain::blame`], or a setting of the protocol that is at fault.
     pub is_cause: bool,
     pub remark: Option<Remark>,
+    /// For the start of a winner's election: the terms since the previous leader's.
+    pub vacant_terms: Vec<VacantTerms>,
     /// A chain that is too long drops the links with the lowest weight.
     pub(super) weight: u8,
 }
@@ -427,6 +406,7 @@ impl Link {
             factor: None,
             is_cause: false,
             remark: None,
+            vacant_terms: Vec::new(),
             weight,
         }
     }

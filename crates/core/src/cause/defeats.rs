@@ -10,9 +10,9 @@ use super::journal::{ANY_STEP, Change, Fact, Journal, is_rejection};
 use super::obstacles::AwaitedMessage;
 use super::succession::starts_campaign;
 use super::waiting::SLOWING_FAULTS;
-use crate::explain::{ClusterState, cluster_state};
+use crate::explain::{Campaign, is_split_vote, seeks_votes};
 use crate::outcome::candidate_status::{CandidateStatus, candidate_status};
-use crate::raft::{AnyNote, Ballot, Family, Log, ReplicaId, ReplicaSet, RoleKind};
+use crate::raft::{AnyNote, Ballot, Family, Log, ReplicaId, ReplicaSet};
 use crate::session::Session;
 use crate::sim::Sim;
 use std::mem::discriminant;
@@ -25,14 +25,8 @@ pub(super) struct LostElection {
     pub concession: Option<Fact>,
 }
 
-pub(super) fn seeks_votes(sim: &Sim, id: ReplicaId) -> bool {
-    sim.replica(id)
-        .and(sim.status(id))
-        .is_some_and(|status| matches!(status.role, RoleKind::Prospective | RoleKind::Candidate))
-}
-
 fn is_in_split_vote(sim: &Sim, id: ReplicaId) -> bool {
-    matches!(cluster_state(sim, None), ClusterState::SplitVote { candidates, .. } if candidates.contains(id))
+    Campaign::of(sim, id).is_some_and(|campaign| !campaign.is_pre_vote && is_split_vote(sim, campaign.term))
 }
 
 impl LostElection {
@@ -170,11 +164,13 @@ impl<'a> Builder<'a> {
 
         self.add_campaign(campaign, ESSENTIAL);
         let refusing_voters = self.add_refusals(campaign, missing_votes, end_step);
-        // These voters refuse because of the log, or will once the request arrives.
+        // These voters refuse because of the log, or will once the request arrives. In a pre-vote, that outlasts any
+        // other reason that they give.
         let is_ahead = |&id: &ReplicaId| {
             sim_at_start.log(id).map(Log::last) > sim_at_start.log(node).map(Log::last)
                 && self.refusal(campaign, id, end_step).map_or(concession.is_none(), |fact| {
-                    matches!(fact.change, Change::Rejected { note, .. } if note.ballot() == Some(Ballot::LogBehind))
+                    matches!(fact.change, Change::Rejected { note, .. }
+                        if is_pre_vote || note.ballot() == Some(Ballot::LogBehind))
                 })
         };
         let voters_ahead: ReplicaSet = missing_votes.iter().filter(is_ahead).collect();

@@ -4,8 +4,9 @@
 //! Each event is added with a `weight`, which decides whether it stays when a long chain is shortened.
 
 use super::builder::{Builder, DETAIL, ESSENTIAL};
-use super::chain::{Effect, EntryId, Event, Hop, Response};
-use super::journal::{Change, Fact, Trigger};
+use super::chain::{Effect, EntryId, Event, Hop, Link, Response};
+use super::journal::{ANY_STEP, Change, Fact, Trigger};
+use crate::outcome::lost_campaigns::{VacantTerms, vacant_terms};
 use crate::raft::{ReplicaId, ReplicaSet};
 
 /// How many votes a chain about a leader shows.
@@ -105,7 +106,7 @@ impl<'a> Builder<'a> {
         let silent_us = contact.map_or(0, |last_contact| fact.at_us - last_contact.at_us);
         let event = match fact.change {
             Change::Campaigned { term, .. } => {
-                Event::StartedElection { term, leader, silent_us, is_forced, told_by: handover_sender, follows: None }
+                Event::StartedElection { term, leader, silent_us, is_forced, told_by: handover_sender }
             }
             _ => Event::RequestedPreVotes { is_forced, told_by: handover_sender },
         };
@@ -161,6 +162,20 @@ impl<'a> Builder<'a> {
         self.add_fact_with_hops(election.win, event, weight, responses);
     }
 
+    /// The terms between the previous leader's and one that was won at `win_step`. Those from before the journal are left
+    /// out.
+    fn terms_before(&self, term: u32, win_step: u64) -> Vec<VacantTerms> {
+        // An earlier term may be won only after this one.
+        let previous_leadership = self.latest_leadership(term.saturating_sub(1), ANY_STEP);
+        let previous_term = previous_leadership.map_or(0, |leadership| leadership.term);
+        if previous_term + 1 >= term {
+            return Vec::new();
+        }
+        let initial_sim = self.sim_after(self.journal.start);
+        let initial_terms = initial_sim.ids().filter_map(|id| initial_sim.status(id)).map(|status| status.epoch);
+        vacant_terms(self.session, initial_terms.fold(previous_term, u32::max) + 1..=term - 1, win_step)
+    }
+
     /// Builds the chain for the win in `fact`. If the winner replaced a leader, it returns that change of leader, so
     /// that the caller can test what caused it.
     pub fn explain_leader(&mut self, fact: &Fact) -> Option<Effect> {
@@ -171,11 +186,11 @@ impl<'a> Builder<'a> {
         if let Some(campaign) = election.campaign {
             previous_leadership.into_iter().for_each(|leadership| self.add_election_reason(campaign, leadership));
             self.add_campaign(campaign, ESSENTIAL);
-            let vacant_terms = self.vacant_terms(campaign);
-            for link in self.links.iter_mut().filter(|link| link.step == campaign.step) {
-                if let Event::StartedElection { follows, .. } = &mut link.event {
-                    *follows = vacant_terms;
-                }
+            let vacant_terms = self.terms_before(term, fact.step);
+            let is_start =
+                |link: &&mut Link| link.step == campaign.step && matches!(link.event, Event::StartedElection { .. });
+            if let Some(link) = self.links.iter_mut().find(is_start) {
+                link.vacant_terms = vacant_terms;
             }
             let vacancy_step = previous_leadership.map_or(0, |leadership| {
                 self.leadership_end(leadership).map_or(campaign.step, |end| end.step).min(self.onset)

@@ -6,14 +6,14 @@
 
 use super::builder::{Builder, DETAIL, ESSENTIAL};
 use super::chain::{Effect, EntryId, Event, Link, Premise, Remark, Topic};
-use super::defeats::{LostElection, seeks_votes};
+use super::defeats::LostElection;
 use super::deviation::{self, Difference};
 use super::investigation::Investigation;
 use super::journal::{ANY_STEP, Change, EVENTS_MAX, Fact, Journal};
 use super::results::ResultQuestion;
 use super::succession::starts_campaign;
 use crate::explain::stall::{Past, Stall, diagnose, without_quorum};
-use crate::explain::{ClusterState, cluster_state, is_superseded, stored_log};
+use crate::explain::{ClusterState, cluster_state, is_superseded, seeks_votes, stored_log};
 use crate::order::Order;
 use crate::raft::{NoteCategory, ReplicaId};
 use crate::requests::{OpenRequest, Request, latest_of_user, open_requests};

@@ -40,7 +40,6 @@ mod replay;
 mod requests;
 mod results;
 mod succession;
-mod vacant_terms;
 mod verdict;
 mod violations;
 mod waiting;
@@ -49,7 +48,6 @@ pub use blame::REPLAYED_EVENTS_MAX;
 pub use builder::main_input;
 pub use chain::{
     Blame, Chain, Claim, Effect, EntryId, Event, Hop, Link, Loss, Premise, Remark, Response, SENTENCES_MAX, Topic,
-    Vacancy, VacantTerms,
 };
 pub use deviation::{Difference, LeaderProtection, Variable};
 pub use factor::{Factor, FactorKind, Part};

@@ -43,6 +43,8 @@ pub(super) struct Evidence {
     pub all_factors: FactorSet,
     /// The factors that may be reported as causes.
     pub suspects: FactorSet,
+    /// The factors that came after the result. The search omits them, because they could stand in for its real cause.
+    pub later_factors: FactorSet,
     /// The suspects that left a visible trace in the events being explained, such as a partition that dropped
     /// heartbeats.
     pub observed_factors: FactorSet,
@@ -72,7 +74,7 @@ impl Evidence {
 
     /// In how many of [`SAMPLE_SIZE`] continuations the effect occurs if all suspects but `kept_factors` are omitted.
     fn frequency(&self, kept_factors: FactorSet) -> Result<u32, Trial> {
-        let omitted_factors = self.suspects & !kept_factors;
+        let omitted_factors = self.suspects & !kept_factors | self.later_factors;
         // To save replays, a smaller sample that is unanimous stands for the full one.
         let initial_sample_size = if self.is_exact {
             1

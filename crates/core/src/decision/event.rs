@@ -195,7 +195,7 @@ impl<'a> Event<'a> {
 
     /// A response that comes too late to matter, or entries that later ones have overtaken. Votes after a win and
     /// responses without entries are late too, but every election and every heartbeat has those.
-    fn find_late_message(&self) -> Option<Finding<'a>> {
+    pub fn find_late_message(&self) -> Option<Finding<'a>> {
         let summary = self.sim.last_step().iter().find_map(|event| match event.kind {
             TraceEventKind::Delivered { summary, .. } => Some(summary),
             _ => None,

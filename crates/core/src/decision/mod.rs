@@ -7,6 +7,7 @@
 
 mod checks;
 mod event;
+mod no_effect;
 mod outcome;
 mod reason;
 mod replay;
@@ -14,13 +15,15 @@ mod standard;
 mod twin;
 
 pub use checks::{Checks, Compared, NamedCheck, is_enforced};
+pub use no_effect::{FutileDelivery, NoEffect, repeats_vote};
 pub use outcome::Outcome;
 pub use reason::{deciding_check, verdict};
 pub use replay::Replay;
 pub use standard::Departure;
 
+use crate::explain::seeks_votes;
 use crate::raft::checks::{Check, RuleName, ValueName, record};
-use crate::raft::{ChangeError, ReplicaId, RequestError, Rpc, Verdict};
+use crate::raft::{ChangeError, ReplicaId, RequestError, Rpc, Verdict, Votes};
 use crate::session::Session;
 use crate::sim::{HandledInput, InputSource, Sim, TraceEvent, TraceEventKind, inputs_of};
 use event::{Event, Finding};
@@ -106,6 +109,13 @@ impl Decision {
     /// Whether the node went ahead although the check failed, because the run changes or disables that rule.
     pub fn ignores_rule(&self) -> bool {
         self.check.has_failed() && matches!(self.outcome, Outcome::GrantVote | Outcome::Append | Outcome::Commit)
+    }
+
+    /// Whether a candidate knows from the responses that it has lost. `sim` is the cluster after the decision.
+    pub fn knows_defeat(&self, sim: &Sim) -> bool {
+        let can_win = |tally: Votes| tally.voters.is_majority(tally.voters.all().without(tally.refused));
+        self.outcome == Outcome::AwaitVotes
+            && !(seeks_votes(sim, self.node) && sim.votes(self.node).is_some_and(can_win))
     }
 
     /// Whether the node has rejected a request from an earlier term, and left its election timer running.

@@ -4,12 +4,12 @@
 //! nodes and on the last change, so that returning to a position gives the same result.
 
 use super::change::Change;
+use super::contenders::{Contenders, candidates, front_runners};
 use super::durability::committed_end;
 use super::election::{has_quorum, is_leader_undisturbed, votes_cast};
 use super::entry::divergence_offset;
 use super::reachability::delivers;
-use crate::order::Order;
-use crate::raft::{Entry, Payload, Replica, ReplicaId, ReplicaSet, RoleKind, Rule, RuleChange, Status, Variant, Votes};
+use crate::raft::{Entry, Log, Payload, ReplicaId, ReplicaSet, Rule, RuleChange, Variant, Votes};
 use crate::sim::{Property, Sim, Violation};
 
 /// A client write and its offset in the log.
@@ -103,9 +103,11 @@ fn uncommitted_write(sim: &Sim, leader: ReplicaId, last_change: Option<Change>) 
     Some(write)
 }
 
-/// Whether each candidate lacks a majority in `epoch` only because of the votes that its rivals got. That is never
-/// certain under the changed rules that let a node vote twice or a stale vote count.
-fn is_split_vote(sim: &Sim, epoch: u32, candidates: ReplicaSet) -> bool {
+/// Whether no candidate of `epoch` can get a majority, although one could without its rivals. That is never certain
+/// under the changed rules that let a node vote twice or a stale vote count.
+#[must_use]
+pub fn is_split_vote(sim: &Sim, epoch: u32) -> bool {
+    let candidates = candidates(sim, epoch);
     let had_leader =
         sim.ids().filter_map(|id| sim.status(id)).any(|status| status.epoch == epoch && status.leader.is_some());
     let running_nodes: ReplicaSet = sim.ids().filter(|&id| sim.replica(id).is_some()).collect();
@@ -114,22 +116,31 @@ fn is_split_vote(sim: &Sim, epoch: u32, candidates: ReplicaSet) -> bool {
         let is_asked = || sim.flights().any(|(key, _)| key.from == candidate && key.to == voter);
         delivers(sim, voter, candidate) && (delivers(sim, candidate, voter) || is_asked())
     };
-    let is_blocked_by_rivals = |id: ReplicaId| {
+    let rival_voters = |id| votes_cast(sim, epoch, |node| node != id);
+    let can_win = |id: ReplicaId| {
         let Votes { granted, refused, voters } = sim.votes(id).unwrap_or_default();
-        let (own_voters, rival_voters) =
-            (votes_cast(sim, epoch, |node| node == id), votes_cast(sim, epoch, |node| node != id));
-        let is_blocked_among = |free_nodes: ReplicaSet, rival_voters: ReplicaSet| {
-            let possible_voters = free_nodes.without(refused).union(own_voters).union(granted);
-            !voters.is_majority(possible_voters) && voters.is_majority(possible_voters.union(rival_voters))
-        };
-        let linked_nodes: ReplicaSet = sim.ids().filter(|&voter| can_answer(voter, id)).collect();
-        let free_nodes = running_nodes.without(rival_voters);
-        is_blocked_among(free_nodes, rival_voters)
-            || is_blocked_among(free_nodes.intersection(linked_nodes), rival_voters.intersection(linked_nodes))
+        let free_nodes = running_nodes.without(rival_voters(id)).without(refused);
+        let linked_nodes: ReplicaSet = free_nodes.iter().filter(|&voter| can_answer(voter, id)).collect();
+        voters.is_majority(linked_nodes.union(votes_cast(sim, epoch, |node| node == id)).union(granted))
     };
+    // A voter with a more up-to-date log would refuse even a lone candidate.
+    let wins_alone = |id: ReplicaId| {
+        let Votes { granted, voters, .. } = sim.votes(id).unwrap_or_default();
+        let is_willing = |&voter: &ReplicaId| {
+            can_answer(voter, id)
+                && sim.log(voter).map(Log::last) <= sim.log(id).map(Log::last)
+                && sim.status(voter).is_some_and(|status| status.epoch <= epoch)
+        };
+        let willing_voters: ReplicaSet = running_nodes.union(rival_voters(id)).iter().filter(is_willing).collect();
+        voters.is_majority(willing_voters.union(granted))
+    };
+    // Under this variant, the votes of earlier terms could defeat a lone candidate too.
+    let has_old_votes = epoch > 1 && sim.settings().protocol.has(Variant::KeepVoteAcrossTerms);
     candidates.len() > 1
+        && !has_old_votes
         && !had_leader
-        && candidates.iter().all(is_blocked_by_rivals)
+        && !candidates.iter().any(can_win)
+        && candidates.iter().any(wins_alone)
         && !sim.settings().protocol.changes().into_iter().any(can_count_a_voter_twice)
 }
 
@@ -165,25 +176,17 @@ const fn can_count_a_voter_twice(change: RuleChange) -> bool {
 }
 
 /// The latest epoch with an election or a pre-vote in progress, and its state. `None` if there is neither.
-fn election_state(sim: &Sim, running_states: &[(ReplicaId, Status, Votes)]) -> Option<(u32, ClusterState)> {
-    // A later epoch takes precedence, and within one epoch, an election over a pre-vote.
-    let phase = |status: &Status| (status.epoch, status.role == RoleKind::Candidate);
-    let campaigners = running_states
-        .iter()
-        .filter(|(_, status, _)| matches!(status.role, RoleKind::Candidate | RoleKind::Prospective));
-    let (epoch, is_real_vote) = campaigners.clone().map(|(_, status, _)| phase(status)).max()?;
+fn election_state(sim: &Sim, campaigners: ReplicaSet) -> Option<(u32, ClusterState)> {
+    let (campaign, candidates) = front_runners(sim, campaigners)?;
+    let epoch = campaign.term;
     let votes_and_needed =
-        |votes: &Votes| (votes.granted.intersection(votes.voters.all()).len(), votes.voters.needed_with(votes.granted));
-    let tallies: Vec<_> = campaigners
-        .filter(|(_, status, _)| phase(status) == (epoch, is_real_vote))
-        .map(|(id, _, votes)| (*id, votes_and_needed(votes)))
-        .collect();
+        |votes: Votes| (votes.granted.intersection(votes.voters.all()).len(), votes.voters.needed_with(votes.granted));
+    let tallies: Vec<_> = candidates.iter().filter_map(|id| Some((id, votes_and_needed(sim.votes(id)?)))).collect();
     let &(candidate, (votes, need)) = tallies.iter().max_by_key(|(_, (votes, _))| votes)?;
-    let candidates = tallies.iter().map(|(id, _)| *id).collect();
     let is_tie = tallies.iter().any(|&(id, (rival_count, _))| id != candidate && rival_count == votes);
-    let state = if !is_real_vote {
+    let state = if campaign.is_pre_vote {
         ClusterState::PreVote { candidates }
-    } else if is_split_vote(sim, epoch, candidates) {
+    } else if is_split_vote(sim, epoch) {
         ClusterState::SplitVote { candidates, epoch }
     } else if is_tie && tallies.iter().all(|&(_, (_, rival_count))| rival_count == need) {
         ClusterState::Rivals { candidates }
@@ -222,18 +225,11 @@ fn classify(sim: &Sim, last_change: Option<Change>, prefers_leader: bool) -> Clu
         return ClusterState::Done(write);
     }
     let voters = sim.voters();
-    let running_state = |id: ReplicaId| sim.replica(id).map(|replica| (id, replica.status(), replica.votes()));
-    let running_states: Vec<_> = sim.ids().filter_map(running_state).collect();
-    let mut leaders: Vec<(ReplicaId, u32)> = running_states
-        .iter()
-        .filter(|(_, status, _)| status.role == RoleKind::Leader)
-        .map(|(id, status, _)| (*id, status.epoch))
-        .collect();
-    leaders.order_by_key(|&(id, epoch)| (std::cmp::Reverse(epoch), id));
-    let election = election_state(sim, &running_states);
+    let Contenders { leaders, campaigners } = Contenders::of(sim);
+    let election = election_state(sim, campaigners);
     match leaders[..] {
         [] => {
-            let running_nodes: ReplicaSet = running_states.iter().map(|(id, ..)| *id).collect();
+            let running_nodes: ReplicaSet = sim.ids().filter(|&id| sim.replica(id).is_some()).collect();
             let running_voters: ReplicaSet = running_nodes.iter().filter(|&id| sim.is_voter(id)).collect();
             // During a membership change, a node may still have a majority under its own configuration.
             let has_too_few = !voters.is_majority(running_voters)

@@ -4,6 +4,7 @@
 //! candidate is judged by its own configuration (dissertation §4.1).
 
 use super::answer::{QuestionAnswer, saturating_u8};
+use super::contenders::seeks_votes;
 use super::reachability::{delivers, is_leader, is_running, reach, receivers};
 use super::trial::{TrialElection, counts_as_vote, rejects_until_timer_fires};
 use crate::raft::{AnyReplica, Ballot, Family, Replica, ReplicaId, ReplicaSet, RoleKind, TimerKind, Variant, Voters};
@@ -97,10 +98,7 @@ pub fn is_leader_undisturbed(sim: &Sim) -> bool {
     let Some((leader, term)) = sim.leader() else { return false };
     let Some(replica) = sim.replica(leader) else { return false };
     let is_in_later_term = |id| sim.status(id).is_some_and(|status| status.epoch > term);
-    let seeks_votes = |id| {
-        sim.replica(id).is_some_and(|node| matches!(node.status().role, RoleKind::Candidate | RoleKind::Prospective))
-    };
-    let candidates: ReplicaSet = sim.ids().filter(|&id| is_in_later_term(id) && seeks_votes(id)).collect();
+    let candidates: ReplicaSet = sim.ids().filter(|&id| is_in_later_term(id) && seeks_votes(sim, id)).collect();
     let is_disturbed = |id| {
         is_in_later_term(id)
             || candidates.iter().any(|candidate| delivers(sim, candidate, id))

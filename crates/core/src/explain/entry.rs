@@ -1,7 +1,7 @@
 //! Which nodes hold a log entry, and whether it is committed. An entry is identified by its offset and its term.
 
 use super::answer::{QuestionAnswer, saturating_u8};
-use crate::raft::{Entry, Log, Replica, ReplicaId, ReplicaSet, Rule};
+use crate::raft::{Entry, Log, Payload, Replica, ReplicaId, ReplicaSet, Rule};
 use crate::sim::Sim;
 
 /// Whether two entries have the same term and payload. At one offset and term, the payloads differ only if a safety
@@ -129,4 +129,17 @@ pub(super) fn divergence_offset(sim: &Sim, leader: ReplicaId, id: ReplicaId, (mu
 /// Whether the rule of §5.4.2 is disabled, so that enough replicas also commit an entry of an earlier term.
 pub fn commits_older_by_count(sim: &Sim) -> bool {
     [Rule::CountOwnTerm, Rule::OwnEpoch].into_iter().any(|rule| sim.settings().protocol.has(rule))
+}
+
+/// The offset of the last write that an earlier leader has committed, if this one cannot know that before it commits an
+/// entry of its own term (§5.4.2), and has no such entry.
+#[must_use]
+pub fn unapplied_write(sim: &Sim, leader: ReplicaId) -> Option<u64> {
+    let (log, status) = (sim.log(leader)?, sim.status(leader)?);
+    let has_latest_term = sim.ids().filter_map(|id| sim.status(id)).all(|other| other.epoch <= status.epoch);
+    if log.last_epoch() >= status.epoch || !has_latest_term || !sim.settings().protocol.changes().is_empty() {
+        return None;
+    }
+    let is_write = |&offset: &u64| log.get(offset).is_some_and(|entry| matches!(entry.payload, Payload::Set { .. }));
+    (status.committed.unwrap_or(0)..sim.committed_log().end_offset()).rfind(is_write)
 }

@@ -11,6 +11,7 @@ mod answer;
 mod ask;
 mod change;
 mod cluster_state;
+mod contenders;
 pub mod dead_end;
 pub mod durability;
 mod election;
@@ -26,7 +27,8 @@ mod trial;
 pub use answer::QuestionAnswer;
 pub use ask::{Question, ask};
 pub use change::{Change, change};
-pub use cluster_state::{ClusterState, Write, cluster_state, majority_state};
+pub use cluster_state::{ClusterState, Write, cluster_state, is_split_vote, majority_state};
+pub use contenders::{Campaign, Contenders, candidates, front_runners, has_new_disk, seeks_votes, unheard_term};
 pub(crate) use election::has_quorum;
 pub use election::{Direction, Prospect, prospect};
 pub use election::{
@@ -34,10 +36,11 @@ pub use election::{
     suppressing_leader, unaware_voters, wiped_voters,
 };
 pub use entry::{acknowledged, commits_older_by_count, committed_entry, is_same_entry, stored_log};
-pub use entry::{commit_status, copies, entry_at, entry_on, holders, is_superseded};
+pub use entry::{commit_status, copies, entry_at, entry_on, holders, is_superseded, unapplied_write};
 pub use protection::protected_property;
 pub use reachability::{
-    acting_leader, connected_leader, delivers, is_leader, is_running, leader_on_side_of, leaders, reach, receivers,
+    acting_leader, are_connected, connected_leader, delivers, is_leader, is_running, leader_on_side_of, leaders, reach,
+    receivers,
 };
 pub use reason::{Reason, reason};
 pub(crate) use trial::rejects_until_timer_fires;

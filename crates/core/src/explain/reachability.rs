@@ -25,7 +25,7 @@ pub fn delivers(sim: &Sim, from: ReplicaId, to: ReplicaId) -> bool {
 }
 
 /// Whether the network lets two nodes exchange messages, whether or not they are running.
-fn are_connected(sim: &Sim, one: ReplicaId, other: ReplicaId) -> bool {
+pub fn are_connected(sim: &Sim, one: ReplicaId, other: ReplicaId) -> bool {
     one == other || delivers(sim, one, other) && delivers(sim, other, one)
 }
 

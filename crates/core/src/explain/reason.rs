@@ -1,6 +1,7 @@
 //! Explains a node's current state, for example why it is the leader. The page shows this in the inspector.
 
 use super::answer::QuestionAnswer;
+use super::contenders::has_new_disk;
 use super::election::{Direction, deposing_voters, has_active_leader, prospect, wiped_voters};
 use super::reachability::reach;
 use crate::raft::{Replica, ReplicaId, ReplicaSet, RoleKind};
@@ -45,8 +46,6 @@ pub enum Reason {
         /// How many votes it needs.
         need: u32,
     },
-    /// The node is a candidate but cannot win this term, because too many voters have voted for others.
-    CannotWin,
     /// The node follows this leader, and keeps hearing from it.
     Follows(ReplicaId),
     /// The node is an observer. It replicates the log but does not vote.
@@ -136,7 +135,6 @@ pub fn reason(sim: &Sim, id: ReplicaId) -> Reason {
             let (vote_count, votes_needed) =
                 (votes.granted.intersection(voters.all()).len(), voters.needed_with(votes.granted));
             match election_obstacle() {
-                QuestionAnswer::VotesAreGone { .. } => Reason::CannotWin,
                 QuestionAnswer::LogBehind { ahead, .. } if has_standard_log_comparison => {
                     Reason::log_behind(sim, id, ahead)
                 }
@@ -147,8 +145,7 @@ pub fn reason(sim: &Sim, id: ReplicaId) -> Reason {
             }
         }
         _ if !sim.voters().contains(id) => Reason::Observes { voters: sim.voters().all() },
-        // The voter set has the node's id, but with the disk that it had before.
-        _ if !sim.is_voter(id) => Reason::NewDisk,
+        _ if has_new_disk(sim, id) => Reason::NewDisk,
         RoleKind::Resigned => Reason::Resigned,
         RoleKind::Follower | RoleKind::Unattached => {
             if let Some(leader) = status.leader.filter(|_| has_active_leader(sim, id)) {

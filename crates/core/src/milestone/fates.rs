@@ -3,26 +3,61 @@
 
 use super::kinds::{Entries, LogEntry, Milestone};
 use super::observation::Event;
-use super::open_writes::{OpenWrite, may_commit_elsewhere};
+use super::open_writes::{OpenWrite, doomed_writes, may_commit_elsewhere};
 use crate::explain::durability::has_guarantees;
-use crate::explain::{committed_entry, is_same_entry, is_superseded};
-use crate::raft::Value;
+use crate::explain::{committed_entry, is_same_entry, is_superseded, stored_log};
+use crate::raft::{Entry, Log, Payload, Value};
 use crate::sim::{NetworkMessage, Sim};
 use std::sync::Arc;
 
-/// Whether an entry that is in no log could return: from a message in flight, or from a disk that holds an older log.
-fn may_reappear(sim: &Sim, write: &LogEntry) -> bool {
-    let is_carried = sim.flights().any(|(key, flight)| {
-        let NetworkMessage::Peer(message) = &flight.message else { return false };
-        let mut is_carried = false;
+/// What has become of a write that is not committed.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum WriteFate {
+    /// It may still be committed.
+    Undecided,
+    /// A log still has it, but it can never be committed.
+    Doomed,
+    Lost,
+}
+
+/// The entries in the messages in flight, with their offsets.
+fn entries_in_flight(sim: &Sim) -> Vec<(u64, Entry)> {
+    let mut entries = Vec::new();
+    for (key, flight) in sim.flights() {
+        let NetworkMessage::Peer(message) = &flight.message else { continue };
         message.fields(key.from, &mut |_, value| {
             if let Value::Records(Some(records)) = value {
-                is_carried |= records.entries().iter().any(|&entry| is_same_entry(entry, write.entry));
+                entries.extend((records.base()..).zip(records.entries().iter().copied()));
             }
         });
-        is_carried
-    });
-    is_carried || sim.has_backups() || sim.ids().any(|id| sim.has_unfinished_work(id) || sim.sync_interval_us(id) > 0)
+    }
+    entries
+}
+
+/// Whether an entry that is in no log could return and be committed: from a message in flight, or from a disk that holds
+/// an older log.
+fn may_return(sim: &Sim, offset: u64, entry: Entry) -> bool {
+    if is_superseded(sim, offset, entry) && has_guarantees(sim) {
+        return false;
+    }
+    entries_in_flight(sim).iter().any(|&(_, carried)| is_same_entry(carried, entry))
+        || sim.has_backups()
+        || sim.ids().any(|id| sim.has_unfinished_work(id) || sim.sync_interval_us(id) > 0)
+}
+
+/// The fate of a write that a leader has appended, and that is not in the committed log.
+#[must_use]
+pub fn fate_of_uncommitted(sim: &Sim, write: Payload) -> WriteFate {
+    if doomed_writes(sim).iter().any(|doomed| doomed.entry.payload == write) {
+        return WriteFate::Doomed;
+    }
+    let has_write =
+        |log: &Log| (0..log.end_offset()).rev().map_while(|offset| log.get(offset)).any(|entry| entry.payload == write);
+    let is_undecided = sim.ids().filter_map(|id| stored_log(sim, id)).any(has_write)
+        || entries_in_flight(sim)
+            .iter()
+            .any(|&(offset, entry)| entry.payload == write && may_return(sim, offset, entry));
+    if is_undecided { WriteFate::Undecided } else { WriteFate::Lost }
 }
 
 fn is_lost(event: &Event<'_>, OpenWrite { write, divergence, is_doomed }: &OpenWrite) -> bool {
@@ -31,9 +66,8 @@ fn is_lost(event: &Event<'_>, OpenWrite { write, divergence, is_doomed }: &OpenW
     if !event.after.holders(write).is_empty() || is_in_snapshot() {
         return false;
     }
-    let cannot_return =
-        is_superseded(sim, write.offset, write.entry) && has_guarantees(sim) || !may_reappear(sim, write);
-    *is_doomed || cannot_return && !may_commit_elsewhere(sim, *divergence, write.entry.payload)
+    *is_doomed
+        || !may_return(sim, write.offset, write.entry) && !may_commit_elsewhere(sim, *divergence, write.entry.payload)
 }
 
 pub(super) fn detect(event: &Event<'_>, milestones: &mut Vec<Milestone>) {

@@ -1,5 +1,6 @@
 //! The kinds of [`Milestone`], and the values that they carry.
 
+use crate::explain::Campaign;
 use crate::raft::{Entry, Payload, ReadWait, RefusedRequest, ReplicaId, ReplicaSet, Voters};
 use crate::sim::{ClientOperation, SubmittedRead, Violation};
 use std::sync::Arc;
@@ -22,13 +23,6 @@ impl LogEntry {
 
 /// Entries in the order of the log.
 pub type Entries = Arc<[LogEntry]>;
-
-/// An election or a pre-vote. A pre-vote has the term that its node is still in.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Campaign {
-    pub term: u32,
-    pub is_pre_vote: bool,
-}
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum DefeatCause {

@@ -28,9 +28,9 @@ mod summary;
 
 pub use entries::{is_committed, is_retry, write_committed_before};
 pub(crate) use entries::{log_entry, uncommitted_entries};
+pub use fates::{WriteFate, fate_of_uncommitted};
 pub use kinds::{
-    Campaign, DefeatCause, Entries, LogEntry, Milestone, Reached, Read, ReadBasis, Reconfiguration, Retry,
-    StepDownReason,
+    DefeatCause, Entries, LogEntry, Milestone, Reached, Read, ReadBasis, Reconfiguration, Retry, StepDownReason,
 };
 pub use membership::has_uncommitted_configuration;
 pub(crate) use membership::uncommitted_change;

@@ -1,10 +1,10 @@
 //! Keeps the part of a cluster's state that milestones depend on. Copying the whole cluster for each event would be
 //! much slower.
 
-use super::kinds::{Campaign, LogEntry};
+use super::kinds::LogEntry;
 use super::open_writes::{OpenWrite, open_writes};
 use crate::explain::durability::committed_end;
-use crate::explain::{is_same_entry, stored_log};
+use crate::explain::{Campaign, is_same_entry, stored_log};
 use crate::raft::{
     AnyNote, Log, ReadWait, Replica, ReplicaId, ReplicaSet, RoleKind, Status, Traffic, Verdict, Voters, Votes,
 };
@@ -12,10 +12,8 @@ use crate::sim::{Sim, SubmittedRead, TraceEvent, TraceEventKind};
 use std::sync::Arc;
 
 fn winnable_campaign(status: Status, tally: Votes) -> Option<Campaign> {
-    let is_pre_vote = status.role == RoleKind::Prospective;
-    let is_campaigning = is_pre_vote || status.role == RoleKind::Candidate;
-    (is_campaigning && tally.voters.is_majority(tally.voters.all().without(tally.refused)))
-        .then_some(Campaign { term: status.epoch, is_pre_vote })
+    let can_win = tally.voters.is_majority(tally.voters.all().without(tally.refused));
+    Campaign::in_role(status.role, status.epoch).filter(|_| can_win)
 }
 
 /// Whether one of a candidate's requests or an answer to it is in flight, or may be waiting for a slow disk.

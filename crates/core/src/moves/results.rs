@@ -6,8 +6,8 @@ use super::deviation::Renumbering;
 use super::elections::{Divide, PairedElection, paired_elections};
 use super::row::{Cell, Row, Subject};
 use super::turns::written_by;
-use crate::explain::{is_leader, stored_log};
-use crate::milestone::{Milestone, doomed_writes};
+use crate::explain::is_leader;
+use crate::milestone::{Milestone, WriteFate, fate_of_uncommitted};
 use crate::order::Order;
 use crate::raft::{ClientResponse, MemberChange, Payload, ReplicaSet, StateMachineRequest};
 use crate::requests::{Request, open_requests};
@@ -37,28 +37,21 @@ fn uncommitted_write(session: &Session, placed: Placed, write: Payload) -> Cell 
         return Cell::Forgotten;
     }
     let Command::Append { .. } = placed.command else { return Cell::Waiting };
-    if doomed_writes(sim).iter().any(|doomed| doomed.entry.payload == write) {
-        return Cell::Doomed;
+    // Until its node changes its role, the write can also be in a queue or in a KRaft leader's batch.
+    let has_kept_its_role = || {
+        !session.past_marks().iter().any(|mark| {
+            mark.step > placed.step
+                && mark.replica == node
+                && matches!(mark.kind, MarkKind::Became { .. } | MarkKind::Stopped)
+        })
+    };
+    match fate_of_uncommitted(sim, write) {
+        WriteFate::Undecided => Cell::Waiting,
+        WriteFate::Doomed => Cell::Doomed,
+        WriteFate::Lost if was_refused(session, placed) => Cell::Refused,
+        WriteFate::Lost if has_kept_its_role() => Cell::Waiting,
+        WriteFate::Lost => Cell::Lost,
     }
-    let is_stored = sim
-        .ids()
-        .filter_map(|id| stored_log(sim, id))
-        .any(|log| (0..log.end_offset()).rev().map_while(|offset| log.get(offset)).any(|entry| entry.payload == write));
-    if !is_stored && was_refused(session, placed) {
-        return Cell::Refused;
-    }
-    // The write can also be in a queue, in a KRaft leader's batch, or only in a message.
-    let has_kept_its_role = !session.past_marks().iter().any(|mark| {
-        mark.step > placed.step
-            && mark.replica == node
-            && matches!(mark.kind, MarkKind::Became { .. } | MarkKind::Stopped)
-    });
-    let present_epoch = sim.replica(node).and(sim.status(node)).map(|status| status.epoch);
-    let is_in_flight = sim.flights().any(|(key, flight)| {
-        let summary = flight.message.summary();
-        key.from == node && summary.entries > 0 && Some(summary.epoch) != present_epoch
-    });
-    if is_stored || has_kept_its_role || is_in_flight { Cell::Waiting } else { Cell::Lost }
 }
 
 fn writes(session: &Session) -> Vec<Dated> {

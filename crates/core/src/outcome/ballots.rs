@@ -2,7 +2,7 @@
 //!
 //! It serves both the elections that are steered to an outcome and those that are left to chance.
 
-use crate::explain::{is_running, reach};
+use crate::explain::{candidates, is_running, reach};
 use crate::raft::{AnyNote, Ballot, Log, ReplicaId, ReplicaSet, RoleKind, Rule, Status, Variant, Voters};
 use crate::sim::{Sim, TraceEventKind};
 use serde::{Deserialize, Serialize};
@@ -28,12 +28,6 @@ pub enum Defeat {
 pub enum Outcome {
     Winner(ReplicaId),
     NoWinner(Defeat),
-}
-
-/// The nodes that are candidates in a term.
-pub(super) fn candidates(sim: &Sim, term: u32) -> ReplicaSet {
-    let is_candidate = |status: Status| (status.role, status.epoch) == (RoleKind::Candidate, term);
-    sim.ids().filter(|&id| sim.replica(id).is_some() && sim.status(id).is_some_and(is_candidate)).collect()
 }
 
 /// The nodes that are in `term`, and have voted for `candidate` in it.

@@ -5,10 +5,11 @@
 
 use super::obstacle::{Obstacle, Proofs};
 use super::script::{PHASE_BUDGET, deliver_vote_messages};
-use crate::explain::{delivers, is_running};
+use crate::explain::{Campaign, Direction, are_connected, is_running};
 use crate::raft::{Family, Log, Replica, ReplicaId, ReplicaSet, RoleKind, Traffic, Verdict};
 use crate::session::{Driver, DryRun, Session};
 use crate::sim::Sim;
+use std::cmp::Ordering;
 
 /// Why a voter's vote is not available to a candidate, from the most lasting cause to the least.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -23,60 +24,80 @@ pub enum VoteObstacle {
     /// It has rejected the request for a reason that its state no longer shows.
     Rejected,
     Down,
-    /// A link to it or from it delivers nothing.
+    /// The link to it delivers nothing.
     Unreachable,
+    /// The link from it delivers nothing.
+    CannotAnswer,
     /// It is paused, but a resume would not help, because of such a link.
     PausedWithoutLink,
-    /// The request or the response was lost or ignored.
+    /// It has ignored the request, or its response is missing for another reason.
     Silent,
+    /// The request or the response was lost, and it would vote for the candidate if it were asked again. The paper
+    /// allows that (§5.1), but our Raft candidates ask each voter once per term.
+    NotAskedAgain,
+}
+
+/// The voters whose votes a candidate lacks for one reason.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct LostVotes {
+    pub obstacle: VoteObstacle,
+    pub voters: ReplicaSet,
+    /// The nodes for which they have voted instead.
+    pub rivals: ReplicaSet,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum CandidateStatus {
     CanWin,
     /// A partition or blocked links keep it from too many of the running voters.
-    CutOff,
+    CutOff(Direction),
     /// The voters with more up-to-date logs are enough to defeat it.
     LogBehind,
     /// These voters together are enough to defeat it.
-    TooFewVotes(Vec<(VoteObstacle, ReplicaSet)>),
+    TooFewVotes(Vec<LostVotes>),
     /// Its defeat is certain only while these nodes are paused. `reasons` has any other voters needed to defeat it.
     WhilePaused {
         paused: ReplicaSet,
-        reasons: Vec<(VoteObstacle, ReplicaSet)>,
+        reasons: Vec<LostVotes>,
     },
     Unknown,
 }
 
-/// The voters from which no grant can follow in a node's current round: those that have rejected it, and in a pre-vote
-/// also those that cannot be asked again.
-fn final_refusals(sim: &Sim, candidate: ReplicaId) -> ReplicaSet {
-    let tally = sim.votes(candidate).unwrap_or_default();
+impl CandidateStatus {
+    /// Whether the node cannot win, whatever the user resumes.
+    #[must_use]
+    pub const fn is_defeat(&self) -> bool {
+        matches!(self, Self::CutOff(_) | Self::LogBehind | Self::TooFewVotes(_))
+    }
+}
+
+/// Whether a candidate's request to a voter, or a vote in return, is in flight or may be waiting for a disk.
+fn is_vote_under_way(sim: &Sim, candidate: ReplicaId, voter: ReplicaId) -> bool {
     let is_in_flight = |from, to, verdict| {
         sim.flights().any(|(key, flight)| {
             let summary = flight.message.summary();
             (key.from, key.to, summary.traffic(), summary.verdict) == (from, to, Traffic::Votes, verdict)
         })
     };
-    let may_grant = |voter| {
-        is_in_flight(candidate, voter, Verdict::Request)
-            || is_in_flight(voter, candidate, Verdict::Granted)
-            || [candidate, voter].into_iter().any(|node| sim.has_unfinished_work(node))
-    };
+    is_in_flight(candidate, voter, Verdict::Request)
+        || is_in_flight(voter, candidate, Verdict::Granted)
+        || [candidate, voter].into_iter().any(|node| sim.has_unfinished_work(node))
+}
+
+/// The voters from which no grant can follow in a node's current round: those that have rejected it, and in a pre-vote
+/// also those that cannot be asked again.
+fn final_refusals(sim: &Sim, candidate: ReplicaId) -> ReplicaSet {
+    let tally = sim.votes(candidate).unwrap_or_default();
     let is_pre_vote = sim.status(candidate).is_some_and(|status| status.role == RoleKind::Prospective);
     // Raft sends each request once, and KRaft repeats one that gets no response.
     let can_ask_again = |voter| {
         sim.settings().protocol.family() == Family::KRaft
             && sim.replica(voter).is_some()
-            && are_linked(sim, candidate, voter)
+            && are_connected(sim, candidate, voter)
     };
     let has_refused = |voter| tally.refused.contains(voter) || is_pre_vote && !can_ask_again(voter);
     let other_voters = tally.voters.all().without(tally.granted).without(ReplicaSet::only(candidate));
-    other_voters.iter().filter(|&voter| has_refused(voter) && !may_grant(voter)).collect()
-}
-
-fn are_linked(sim: &Sim, candidate: ReplicaId, voter: ReplicaId) -> bool {
-    delivers(sim, candidate, voter) && delivers(sim, voter, candidate)
+    other_voters.iter().filter(|&voter| has_refused(voter) && !is_vote_under_way(sim, candidate, voter)).collect()
 }
 
 /// The most lasting reason why a voter does not vote for a node.
@@ -89,11 +110,15 @@ fn vote_obstacle(session: &Session, candidate: ReplicaId, voter: ReplicaId) -> O
     // `loyal_to` is the leader that the voter believes to be alive, if that makes it reject the request.
     let has_leader = || sim.replica(voter).and_then(|replica| replica.loyal_to(protocol, now_us, candidate)).is_some();
     let has_rejected = tally.refused.contains(voter);
+    let is_ahead = sim.log(voter).map(Log::last) > sim.log(candidate).map(Log::last);
+    let asks_once = protocol.family() == Family::Classic;
     Some(match has_rejected {
         // Under changed rules, the reason for a rejection cannot be inferred from the voter's state.
         true if has_changed_rules => VoteObstacle::Rejected,
         // What a voter does out of the candidate's reach does not change why its vote is missing.
-        false if is_running(sim, voter) && !are_linked(sim, candidate, voter) => VoteObstacle::Unreachable,
+        false if is_running(sim, voter) && !are_connected(sim, candidate, voter) => VoteObstacle::Unreachable,
+        // A node adopts the later term from the answer to its pre-vote, but its log stays behind.
+        _ if is_pre_vote && is_ahead => VoteObstacle::LogAhead,
         _ if voter_status.epoch > own_status.epoch => VoteObstacle::LaterTerm,
         _ if !is_pre_vote
             && voter_status.epoch == own_status.epoch
@@ -101,12 +126,15 @@ fn vote_obstacle(session: &Session, candidate: ReplicaId, voter: ReplicaId) -> O
         {
             VoteObstacle::VotedForRival
         }
-        _ if sim.log(voter).map(Log::last) > sim.log(candidate).map(Log::last) => VoteObstacle::LogAhead,
+        _ if is_ahead => VoteObstacle::LogAhead,
         true if is_pre_vote && has_leader() => VoteObstacle::HasLeader,
         true => VoteObstacle::Rejected,
         false if sim.replica(voter).is_none() => VoteObstacle::Down,
-        false if are_linked(sim, candidate, voter) => VoteObstacle::Silent,
-        false => VoteObstacle::PausedWithoutLink,
+        false if !are_connected(sim, candidate, voter) => VoteObstacle::PausedWithoutLink,
+        false if asks_once && !is_pre_vote && !has_changed_rules && !has_leader() && is_running(sim, voter) => {
+            VoteObstacle::NotAskedAgain
+        }
+        false => VoteObstacle::Silent,
     })
 }
 
@@ -131,7 +159,8 @@ fn explain_defeat(
     unavailable_voters: ReplicaSet,
     paused: ReplicaSet,
 ) -> CandidateStatus {
-    let voters = session.sim().votes(id).unwrap_or_default().voters;
+    let sim = session.sim();
+    let voters = sim.votes(id).unwrap_or_default().voters;
     let mut voters_by_obstacle = std::collections::BTreeMap::<VoteObstacle, ReplicaSet>::new();
     for voter in unavailable_voters.intersection(voters.all()).without(paused).iter() {
         voters_by_obstacle
@@ -145,9 +174,9 @@ fn explain_defeat(
         let unreachable_voters = voters_with(VoteObstacle::Unreachable);
         let down_voters = voters_with(VoteObstacle::Down);
         if denies_majority(unreachable_voters.union(down_voters)) && !denies_majority(down_voters) {
-            return CandidateStatus::CutOff;
+            return CandidateStatus::CutOff(Direction::to_majority(sim, id, voters));
         }
-        let voters_ahead = ahead_before_term(session.sim(), id).intersection(unavailable_voters);
+        let voters_ahead = ahead_before_term(sim, id).intersection(unavailable_voters);
         if denies_majority(voters_ahead.union(voters_with(VoteObstacle::LogAhead))) {
             return CandidateStatus::LogBehind;
         }
@@ -160,7 +189,17 @@ fn explain_defeat(
         lost_votes = if is_needed { lost_votes } else { lost_votes.without(nodes) };
         is_needed
     });
-    reasons.reverse();
+    let to_lost_votes = |(obstacle, voters): (VoteObstacle, ReplicaSet)| {
+        let only_lacks_answers =
+            obstacle == VoteObstacle::Unreachable && Direction::to_any(sim, id, voters) == Direction::Inbound;
+        let rivals = voters.iter().filter_map(|voter| sim.status(voter)?.voted);
+        LostVotes {
+            obstacle: if only_lacks_answers { VoteObstacle::CannotAnswer } else { obstacle },
+            voters,
+            rivals: if obstacle == VoteObstacle::VotedForRival { rivals.collect() } else { ReplicaSet::default() },
+        }
+    };
+    let reasons = reasons.into_iter().rev().map(to_lost_votes).collect();
     if paused.is_empty() {
         CandidateStatus::TooFewVotes(reasons)
     } else {
@@ -213,6 +252,37 @@ pub fn candidate_status(session: &Session, id: ReplicaId) -> CandidateStatus {
         }
         _ => explain_defeat(session, id, lost_for_good, ReplicaSet::default()),
     }
+}
+
+/// Whether a majority has voted for the candidate, or may still answer its request. A viewer then cannot know the
+/// result, even if the logs already determine it.
+fn looks_open(sim: &Sim, candidate: ReplicaId) -> bool {
+    let Some((campaign, tally)) = Campaign::of(sim, candidate).zip(sim.votes(candidate)) else { return false };
+    let is_in_flight_from = |voter| {
+        sim.flights().any(|(key, flight)| {
+            (key.from, key.to, flight.message.summary().verdict) == (voter, candidate, Verdict::Granted)
+        })
+    };
+    let may_vote = |&voter: &ReplicaId| {
+        let is_free = sim.status(voter).is_none_or(|status| match status.epoch.cmp(&campaign.term) {
+            _ if campaign.is_pre_vote => true,
+            Ordering::Less => true,
+            Ordering::Equal => status.voted.is_none_or(|voted| voted == candidate),
+            // It may have voted before it left the term.
+            Ordering::Greater => is_in_flight_from(voter),
+        });
+        is_free && is_vote_under_way(sim, candidate, voter)
+    };
+    tally.voters.is_majority(tally.granted.union(sim.ids().filter(may_vote).collect()))
+}
+
+/// Why a node cannot win, once the terms, the votes cast or the lost requests show that it cannot.
+#[must_use]
+pub fn visible_defeat(session: &Session, id: ReplicaId) -> Option<CandidateStatus> {
+    if looks_open(session.sim(), id) {
+        return None;
+    }
+    Some(candidate_status(session, id)).filter(CandidateStatus::is_defeat)
 }
 
 /// The nodes that must stay paused for the proof that a node cannot win a term. Empty if a resume changes nothing.

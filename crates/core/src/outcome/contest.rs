@@ -2,9 +2,9 @@
 //!
 //! The commands are tried on a `DryRun`, a throwaway copy of the cluster, and are returned only if they work.
 
-use super::ballots::{candidates, contested_term, supporters};
+use super::ballots::{contested_term, supporters};
 use super::script::{PHASE_BUDGET, deliver_vote_messages, flush_vote_messages};
-use crate::explain::{change, is_running, rejects_until_timer_fires};
+use crate::explain::{candidates, change, is_running, rejects_until_timer_fires};
 use crate::order::Order;
 use crate::raft::{Log, ReplicaId, ReplicaSet, RoleKind, Verdict};
 use crate::session::{Driver, DryRun, Session};

@@ -10,6 +10,8 @@
 mod ballots;
 pub mod candidate_status;
 pub mod contest;
+pub mod dropped;
+pub mod lost_campaigns;
 mod next_leader;
 mod no_winner;
 mod obstacle;

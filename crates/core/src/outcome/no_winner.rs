@@ -1,7 +1,8 @@
 //! Shows that an election can end without a winner, by steering a copy of the cluster (a [`Script`]) to such an end.
 
-use super::ballots::{Defeat, Outcome, candidates, contested_term, supporters};
+use super::ballots::{Defeat, Outcome, contested_term, supporters};
 use super::script::{PHASE_BUDGET, Script, VoteMessage, deliver_vote_messages, flush_vote_messages, is_vote_message};
+use crate::explain::candidates;
 use crate::raft::{ReplicaSet, Verdict};
 use crate::session::{Driver, DryRun, Session};
 use crate::sim::{Command, EventName, NextEvent, Sim};

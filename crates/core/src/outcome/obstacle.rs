@@ -5,7 +5,7 @@
 
 use crate::explain::durability::has_guarantees;
 use crate::explain::pause::paused_nodes;
-use crate::explain::{QuestionAnswer, delivers, is_running, is_shutting_down};
+use crate::explain::{QuestionAnswer, delivers, has_new_disk, is_running, is_shutting_down};
 use crate::raft::{Family, Log, MemberChange, Replica, ReplicaId, ReplicaSet, RoleKind, Status, Traffic, Verdict};
 use crate::session::Session;
 use crate::sim::{Command, Sim};
@@ -18,6 +18,9 @@ pub enum Obstacle {
     Down,
     Paused,
     NotAVoter,
+    /// A KRaft voter that has restarted with an empty disk is no voter either.
+    #[serde(rename = "not_a_voter")]
+    NewDisk,
     /// It has begun a graceful shutdown, and so starts no election.
     ShuttingDown,
     /// It has voted for another node in this term.
@@ -49,10 +52,11 @@ fn lasting_non_voters(session: &Session) -> ReplicaSet {
     if sim.settings().protocol.has_auto_join() {
         return ReplicaSet::default();
     }
-    let mut possible_voters = sim.voters().all();
-    for votes in sim.ids().filter_map(|id| sim.votes(id)) {
-        possible_voters = possible_voters.union(votes.voters.all());
-    }
+    let is_counted = |id| {
+        let mut replicas = sim.ids().filter_map(|node| sim.replica(node));
+        sim.is_voter(id) || replicas.any(|replica| replica.counts_as_voter(id, sim.directory(id)))
+    };
+    let mut possible_voters: ReplicaSet = sim.ids().filter(|&id| is_counted(id)).collect();
     for placed in session.past_commands() {
         match placed.command {
             // The voters that it leaves out are not named, and get their votes back if it is overwritten.
@@ -295,6 +299,10 @@ impl<'a> Proofs<'a> {
         // A node that is already asking for votes may still get them before it stops.
         if is_shutting_down(sim, id) && !matches!(status.role, RoleKind::Candidate | RoleKind::Prospective) {
             return Some(Obstacle::ShuttingDown);
+        }
+        // This needs no guarantee about the logs, which the lost disk has ended.
+        if has_new_disk(sim, id) && self.lasting_non_voters.contains(id) && !is_candidate {
+            return Some(Obstacle::NewDisk);
         }
         if !self.is_standard() {
             return None;

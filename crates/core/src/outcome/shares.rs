@@ -1,7 +1,8 @@
 //! Estimates how likely each [`Outcome`] of an election is, such as "node 2 wins" or "split vote", by continuing the
 //! run many times with other random numbers.
 
-use super::ballots::{Ballots, Outcome, candidates, contested_term};
+use super::ballots::{Ballots, Outcome, contested_term};
+use crate::explain::candidates;
 use crate::raft::{ReplicaId, ReplicaSet};
 use crate::session::{Session, just_elected};
 use crate::sim::{Command, Placed, Sim};

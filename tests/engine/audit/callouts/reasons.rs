@@ -3,7 +3,7 @@
 use super::event::{Claim, Event, LastEntry, number};
 use crate::audit::facts::log;
 use raftwerk::raft::{ChangeError, Payload, Replica, RequestError, RoleKind, Verdict};
-use raftwerk::sim::{TraceEvent, TraceEventKind};
+use raftwerk::sim::{Sim, TraceEvent, TraceEventKind};
 
 /// The standard comparison of logs, with the word that the reason uses for it.
 fn compares(event: &Event<'_>, has_values: impl Fn(LastEntry, LastEntry) -> bool) -> bool {
@@ -185,6 +185,12 @@ pub static ALL: &[(&str, Claim)] = &[
     }),
     ("I’m still {n} (?:pre-)?votes? short in the (?:old|new) configuration.", |event, values| {
         falls_short(event, &event.tallies(false), values) && event.marks_voters()
+    }),
+    ("I already have node {n}’s vote, and it counts only once.", |event, values| {
+        let counted = |sim: &Sim| sim.votes(event.callout.node).unwrap_or_default().granted;
+        event.callout.peer.map(number) == Some(values[0])
+            && counted(event.before).iter().any(|voter| number(voter) == values[0])
+            && counted(event.before) == counted(event.after)
     }),
     ("I needed only 1 (?:pre-)?vote.", |event, _| {
         matches!(event.tallies(false)[..], [[1, _, 1]]) && event.follows(true) && event.marks_voters()

@@ -102,7 +102,7 @@ fn next_event(session: &Session, namer: &MessageNamer, item: PendingItem) -> Nex
         let [sender, receiver] = [from, to].map(|id| wording::short_node_name(session, id));
         row.title = format!("{sender}→{receiver} {}", rpc.title);
         row.description = accessible_name(session, &rpc, from, to);
-        row.outcome = rpc.outcome;
+        row.outcome = rpc.outcome.as_ref().map(ToString::to_string);
         row.arguments = arguments(session, flight_name);
         row.actions = message_actions(sim, flight_name);
         row.status = match flight.held {

@@ -295,7 +295,7 @@ impl<'a> Diagram<'a> {
             ];
             // Markers and their captions occupy the arrowheads, so with markers the places along the arrow come first.
             candidate_centres.rotate_left(if self.markers.is_empty() { 0 } else { 2 });
-            let text = message.rpc.outcome.as_ref().unwrap_or(&message.rpc.title);
+            let text = &message.rpc.outcome.as_ref().map_or_else(|| message.rpc.title.clone(), ToString::to_string);
             let candidate_count = if message.end == End::InFlight { 1 } else { candidate_centres.len() };
             // A label of a message in flight must not seem to belong to its neighbour.
             if message.end != End::InFlight || self.in_flight_gap(receiver) > 8.0 * self.font_size {

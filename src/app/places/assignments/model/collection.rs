@@ -8,6 +8,7 @@
 use super::assignment::{Assignment, generate_problem};
 use super::challenges::is_solved;
 use super::grade::Grade;
+use super::received::{Finding, ReceivedResult};
 use super::scan::{ENTRIES_MAX, scan};
 use super::student_id::StudentId;
 use super::submission::{Submission, Unreadable, student_id_in};
@@ -20,16 +21,6 @@ use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
 const FILE_NAME_MAX: usize = 120;
-/// Placeholders that an entry has instead of a result's *symbols*, the encoded text that the student hands in. They
-/// stand for a file that has no result, one that could not be read, and mail that could not be decoded.
-pub const NO_RESULT: &str = "no-result";
-const UNREADABLE: &str = "unreadable";
-pub const UNDECODED: &str = "undecoded";
-
-/// A result and where it was found: the file's name (empty for pasted text), the line (0 for a whole file) and its
-/// [symbols](crate::app::places::assignments::model::submission). For mail, a second line of the name has the sender,
-/// the subject and the attachment.
-pub type ReceivedResult = (String, usize, String);
 
 /// The content of a file or a paste. `www/bridge/results.js` sends it.
 #[derive(serde::Deserialize)]
@@ -48,14 +39,17 @@ pub enum Content {
     Unreadable,
 }
 
+fn is_readable(result: &ReceivedResult) -> bool {
+    result.finding.symbols().is_some_and(|symbols| Submission::decode(symbols).is_ok())
+}
+
 /// Adds what only a second reading of the same file has found. That reading may garble the results of the first, which
 /// come before the others, so a damaged one among that many is left out.
 fn with_further_results(mut results: Vec<ReceivedResult>, second_reading: Vec<ReceivedResult>) -> Vec<ReceivedResult> {
     let first_count = results.len();
     for (index, result) in second_reading.into_iter().enumerate() {
-        let (.., symbols) = &result;
-        let is_known = results[..first_count].iter().any(|(.., known_symbols)| known_symbols == symbols);
-        if !is_known && (index >= first_count || Submission::decode(symbols).is_ok()) {
+        let is_known = results[..first_count].iter().any(|known| known.finding == result.finding);
+        if !is_known && (index >= first_count || is_readable(&result)) {
             results.push(result);
         }
     }
@@ -65,8 +59,12 @@ fn with_further_results(mut results: Vec<ReceivedResult>, second_reading: Vec<Re
 impl Content {
     /// The results in a file. A file without any gets a placeholder, so that the lecturer notices it.
     fn find_results(&self, file_name: &str) -> Vec<ReceivedResult> {
-        let placeholder = |symbols: &str| (file_name.to_owned(), 0, symbols.to_owned());
-        let results_in = |text| scan(text).into_iter().map(|(line, symbols)| (file_name.to_owned(), line, symbols));
+        let placeholder = |finding| ReceivedResult::in_file(file_name, 0, finding);
+        let results_in = |text| {
+            scan(text)
+                .into_iter()
+                .map(|(line, symbols)| ReceivedResult::in_file(file_name, line, Finding::Symbols(symbols)))
+        };
         let mut results: Vec<_> = match self {
             Self::Text(text) => results_in(text).collect(),
             Self::Utf16(text, as_utf8) => {
@@ -74,17 +72,20 @@ impl Content {
             }
             Self::Mail(results) | Self::Retried(results) => results
                 .iter()
-                .map(|(origin, line, text)| (format!("{file_name}\n{origin}"), *line, text.clone()))
+                .map(|result| ReceivedResult { file_name: file_name.to_owned(), ..result.clone() })
                 .collect(),
             // In undecoded mail, an intact result can look damaged, so only the readable ones are listed.
-            Self::Undecoded(text) => results_in(text)
-                .filter(|(_, _, symbols)| Submission::decode(symbols).is_ok())
-                .chain([placeholder(UNDECODED)])
-                .collect(),
+            Self::Undecoded(text) => {
+                results_in(text).filter(is_readable).chain([placeholder(Finding::UndecodedMail)]).collect()
+            }
             Self::Unreadable => Vec::new(),
         };
         if results.is_empty() && !file_name.is_empty() {
-            results.push(placeholder(if matches!(self, Self::Unreadable) { UNREADABLE } else { NO_RESULT }));
+            results.push(placeholder(if matches!(self, Self::Unreadable) {
+                Finding::UnreadableFile
+            } else {
+                Finding::NoResult
+            }));
         }
         results
     }
@@ -131,21 +132,21 @@ pub struct Entry {
 impl Entry {
     /// Decodes a result. It counts as another assignment's until [`Collection::classify`] has looked at it.
     fn new(received: ReceivedResult) -> Self {
-        let (_, _, symbols) = &received;
-        let submission = Submission::decode(symbols);
-        let status = match (&submission, symbols.as_str()) {
-            (Ok(_), _) => Status::OtherAssignment,
-            (_, NO_RESULT) => Status::NoResult,
-            (_, UNREADABLE) => Status::UnreadableFile,
-            (_, UNDECODED) => Status::UndecodedMail,
-            (Err(Unreadable::Damaged), _) => Status::Damaged,
-            (Err(Unreadable::NewerVersion), _) => Status::NewerVersion,
+        let decoded = match &received.finding {
+            Finding::Symbols(symbols) => Submission::decode(symbols).map_err(|fault| match fault {
+                Unreadable::Damaged => Status::Damaged,
+                Unreadable::NewerVersion => Status::NewerVersion,
+            }),
+            Finding::NoResult => Err(Status::NoResult),
+            Finding::UnreadableFile => Err(Status::UnreadableFile),
+            Finding::UndecodedMail => Err(Status::UndecodedMail),
         };
+        let status = decoded.as_ref().err().copied().unwrap_or(Status::OtherAssignment);
         Self {
-            student_id: student_id_in(symbols),
+            student_id: received.finding.symbols().and_then(student_id_in),
             received,
-            decoded: submission.clone().ok(),
-            submission: submission.ok(),
+            submission: decoded.clone().ok(),
+            decoded: decoded.ok(),
             status,
             problem_grades: Vec::new(),
             challenge_grades: Vec::new(),
@@ -267,12 +268,9 @@ impl Collection {
                 label!("assignment-unreadable")
             });
         }
-        let result_count = new_results
-            .iter()
-            .filter(|(_, _, symbols)| ![NO_RESULT, UNREADABLE, UNDECODED].contains(&symbols.as_str()))
-            .count();
+        let result_count = new_results.iter().filter(|result| result.finding.symbols().is_some()).count();
         for (file_name, _) in sources.iter().filter(|(_, content)| matches!(content, Content::Retried(_))) {
-            let placeholder = (plain(file_name, FILE_NAME_MAX), 0, UNDECODED.to_owned());
+            let placeholder = ReceivedResult::in_file(&plain(file_name, FILE_NAME_MAX), 0, Finding::UndecodedMail);
             if let Some(index) = self.entries.iter().rposition(|entry| entry.received == placeholder) {
                 self.entries.remove(index);
             }

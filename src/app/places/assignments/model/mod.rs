@@ -13,6 +13,7 @@ pub mod help;
 pub mod mail;
 mod markup;
 pub mod pages;
+pub mod received;
 pub mod report;
 
 mod scan;

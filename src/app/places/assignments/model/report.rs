@@ -4,6 +4,7 @@
 use super::assignment::KINDS;
 use super::collection::{Collection, Entry, Status};
 use super::pages::default_title;
+use super::received::ReceivedResult;
 use super::student_id::StudentId;
 use super::submission::Submission;
 use super::table::{Cell, Table};
@@ -101,16 +102,16 @@ impl Entry {
 
     /// Where the result was found, such as a file and a line.
     fn source(&self) -> String {
-        let (name, line, _) = &self.received;
-        // For mail, the name has a second line with the sender and the subject. Pasted text has no name, and line 0
-        // means the whole file.
-        let (name, mail_summary) = name.split_once('\n').unwrap_or((name, ""));
-        let source = match (name, *line) {
+        let ReceivedResult { file_name, mail_origin, line, .. } = &self.received;
+        let source = match (file_name.as_str(), *line) {
             ("", line) => label!("assignment-source-pasted", line = line.max(1)),
             (name, 0) => label!("assignment-source-file", name = name),
             (name, line) => label!("assignment-source-line", name = name, line = line),
         };
-        if mail_summary.is_empty() { source } else { format!("{source} › {mail_summary}") }
+        match mail_origin {
+            Some(origin) if !origin.is_empty() => format!("{source} › {origin}"),
+            _ => source,
+        }
     }
 
     /// What the lecturer should know about this entry; empty if nothing.

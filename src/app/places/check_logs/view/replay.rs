@@ -162,6 +162,7 @@ pub(crate) fn message_name(trace: &Trace, message: &Message) -> MessageName {
         rpc,
         name: name.into(),
         title: term.map_or_else(|| name.into(), |term| format!("{name} {term_prefix}{term}")),
+        has_term: term.is_some(),
         outcome,
     }
 }
@@ -175,7 +176,7 @@ pub(crate) fn describe(trace: &Trace, message: &Message) -> String {
 /// A message as the cluster view animates it.
 fn flight(replay: &Replay, in_flight: &MessageInFlight) -> Flight {
     let message = &in_flight.message;
-    let MessageName { rpc, title, outcome, .. } = message_name(&replay.trace, message);
+    let name = &message_name(&replay.trace, message);
     let is_routine = matches!(message.kind, Kind::Append | Kind::Heartbeat) && message.ok != Some(false);
     let style = match (message.is_answer, is_routine && message.entries.unwrap_or(0) == 0) {
         (false, true) => MessageStyle::Heartbeat,
@@ -199,7 +200,7 @@ fn flight(replay: &Replay, in_flight: &MessageInFlight) -> Flight {
         to: message.to,
         number: u32::try_from(in_flight.sent).unwrap_or(u32::MAX),
         style,
-        text: outcome.map_or_else(|| title.clone(), |outcome| format!("{title}\n{outcome}")),
+        text: name.into(),
         label: describe(&replay.trace, message),
         is_altered: false,
         entries: entry_terms,
@@ -210,8 +211,8 @@ fn flight(replay: &Replay, in_flight: &MessageInFlight) -> Flight {
         lost: in_flight.arrives.is_none().then_some(None),
         held: None,
         is_routine: message.kind == Kind::Heartbeat,
-        traffic: if rpc.is_some_and(Rpc::is_vote) { Traffic::Votes } else { Traffic::Entries },
-        rpc,
+        traffic: if name.rpc.is_some_and(Rpc::is_vote) { Traffic::Votes } else { Traffic::Entries },
+        rpc: name.rpc,
     }
 }
 

@@ -87,10 +87,10 @@ fn the_forward_button_delivers_until_a_node_has_won_and_then_does_nothing() {
     let mut tab = BrowserTab::open("?election");
     tab.time_out(2);
     while let Some(effect) = paging(tab.page().session().unwrap()).forward {
-        assert_ne!(tab.caption().headline, "Node 2 is the leader of term 1.");
+        assert_ne!(tab.caption().headline, "Node 2 is the leader.");
         tab.send(effect);
     }
-    assert_eq!(tab.caption().headline, "Node 2 is the leader of term 1.");
+    assert_eq!(tab.caption().headline, "Node 2 is the leader.");
 }
 
 #[test]
@@ -111,9 +111,9 @@ fn the_recipient_of_any_link_can_finish_the_election_and_undo_all_of_it() {
     let full_page = BrowserTab::open(&embedded).app.full_page_route().to_url("");
     for link in [sender.address(), &sender.shared(), &embedded, &full_page] {
         let mut tab = BrowserTab::open(link);
-        assert_eq!(tab.caption().headline, "Nodes 2 and 4 can still win. It takes 3 votes.");
+        assert_eq!(tab.caption().headline, "Nodes 2 and 4 are candidates.");
         tab.deliver(&[(4, 5), (5, 4), (3, 4)]);
-        assert_eq!(tab.caption().headline, "Node 4 is the leader of term 1.");
+        assert_eq!(tab.caption().headline, "Node 4 is the leader.");
         for left in [6, 5, 4, 3, 2, 1, 0, 0] {
             tab.send(UNDO);
             assert_eq!(
@@ -203,11 +203,11 @@ fn a_lost_vote_matters_only_once_a_majority_is_out_of_reach() {
         tab.deliver(&[(1, 2)]);
         tab.drop_arrows(&[(2, 1)]);
     });
-    assert_eq!(headline, "Node 1 has 1 of the 3 votes it needs.");
-    assert!(explanation.starts_with("Node 2 cannot vote again in this term"), "{explanation}");
+    assert_eq!(headline, "Node 1 is a candidate with 1 vote.");
+    assert_eq!(explanation, "It needs 3 in all. Node 2’s vote for node 1 is lost. Node 1 can still win.");
     let (headline, explanation) = explanation_after(|tab| tab.drop_arrows(&[(1, 2), (1, 3), (1, 4)]));
     assert_eq!(headline, "Node 1 cannot win term 1.");
-    assert!(explanation.starts_with("Too many requests or votes were lost."), "{explanation}");
+    assert!(explanation.contains("in this simulator a candidate asks only once."), "{explanation}");
 }
 
 #[test]
@@ -222,17 +222,68 @@ fn two_of_five_cannot_elect_anyone_and_a_restarted_node_remembers_its_vote() {
         crash_three(tab);
         tab.use_on_node(Tool::Restart, 2);
     });
-    assert_eq!(explanation, "Node 2 remembers term 1 and its vote for node 1, so it cannot vote twice.");
+    assert!(explanation.ends_with("Node 2 remembers term 1 and its vote for node 1, so it cannot vote for another."));
 }
 
 #[test]
 fn a_win_is_named_although_a_later_term_has_begun() {
-    let (headline, _) = explanation_after(|tab| {
+    let (_, explanation) = explanation_after(|tab| {
         tab.deliver(&[(1, 2), (1, 3)]);
         tab.time_out(2);
         tab.deliver(&[(3, 1), (2, 1)]);
     });
-    assert_eq!(headline, "Node 1 is the leader of term 1.");
+    assert!(explanation.ends_with("Node 1 has won term 1."), "{explanation}");
+}
+
+/// Node 1 wins with the votes of nodes 2 and 3, and node 2 then starts term 2.
+fn challenge_the_leader(tab: &mut BrowserTab) {
+    tab.deliver(&[(1, 2), (2, 1), (1, 3), (3, 1)]);
+    tab.time_out(2);
+}
+
+#[test]
+fn a_leader_of_an_earlier_term_still_leads_after_its_rival_has_crashed() {
+    let (headline, explanation) = explanation_after(|tab| {
+        challenge_the_leader(tab);
+        tab.deliver(&[(2, 3)]);
+        tab.use_on_node(Tool::Crash, 2);
+    });
+    assert_eq!(headline, "Node 1 is the leader in term 1.");
+    assert!(explanation.starts_with("It steps down when it hears of term 2."), "{explanation}");
+}
+
+#[test]
+fn dropping_the_request_that_would_depose_a_leader_is_not_harmless() {
+    let (_, explanation) = explanation_after(|tab| {
+        challenge_the_leader(tab);
+        tab.use_on_node(Tool::Crash, 2);
+        tab.drop_arrows(&[(2, 1)]);
+    });
+    assert!(explanation.ends_with("Node 1 stays the leader, because it has not heard of term 2."), "{explanation}");
+}
+
+#[test]
+fn the_votes_of_a_candidate_of_an_earlier_term_are_counted() {
+    let (headline, _) = explanation_after(|tab| {
+        tab.time_out(1);
+        tab.arrows().into_iter().for_each(|arrow| tab.drop_arrow(arrow));
+        tab.time_out(2);
+        tab.deliver(&[(2, 3), (3, 2)]);
+    });
+    assert_eq!(headline, "Node 2 is a candidate with 2 votes.");
+}
+
+#[test]
+fn a_candidate_that_is_a_term_behind_cannot_win() {
+    let (headline, explanation) = explanation_after(|tab| {
+        challenge_the_leader(tab);
+        tab.use_on_node(Tool::Crash, 1);
+        tab.deliver(&[(2, 3), (2, 4), (4, 2), (3, 2)]);
+        tab.use_on_node(Tool::Crash, 2);
+        tab.time_out(5);
+    });
+    assert_eq!(headline, "Node 5 cannot win term 1.");
+    assert!(explanation.starts_with("Nodes 2, 3 and 4 are already in a later term."), "{explanation}");
 }
 
 #[test]

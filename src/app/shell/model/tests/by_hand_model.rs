@@ -77,6 +77,8 @@ impl Model {
     }
 
     fn deliver(&mut self, Message { from, to, term, request_term, is_granted }: Message) {
+        let sender = self.node(from).clone();
+        let is_overtaken = |is_granted: bool| !is_granted && (sender.term, sender.vote) == (term, Some(to));
         let node = &mut self.nodes[usize::from(to)];
         if !node.is_up {
             return;
@@ -99,6 +101,10 @@ impl Model {
             Some(is_granted) if node.role == RoleKind::Candidate && request_term == node.term => {
                 if is_granted { &mut node.granted } else { &mut node.refused }.insert(from);
                 node.role = if node.granted.len() >= 3 { RoleKind::Leader } else { node.role };
+            }
+            // The picture keeps showing a leader the answers to its requests.
+            Some(is_granted) if node.role == RoleKind::Leader && term == node.term && !is_overtaken(is_granted) => {
+                if is_granted { &mut node.granted } else { &mut node.refused }.insert(from);
             }
             Some(_) => {}
         }
@@ -154,8 +160,8 @@ fn assert_same_picture(model: &Model, tab: &BrowserTab, context: &str) {
         assert_eq!((shown.role, shown.term), (node.is_up.then_some(node.role), node.term), "{context}");
         let vote = node.vote.filter(|&vote| node.is_up && node.term == latest_term && vote != shown.id.0);
         assert_eq!(shown.badges.voted_for, vote.map(ReplicaId), "{context}");
-        let ballot =
-            (node.is_up && node.role != RoleKind::Follower).then(|| (node.granted.clone(), node.refused.clone()));
+        let ballot = (node.is_up && node.role != RoleKind::Follower)
+            .then(|| (node.granted.clone(), &node.refused - &node.granted));
         assert_eq!(
             shown.badges.ballot.map(|ballot| (numbers(ballot.granted), numbers(ballot.rejected))),
             ballot,
@@ -164,41 +170,34 @@ fn assert_same_picture(model: &Model, tab: &BrowserTab, context: &str) {
     }
 }
 
-/// Returns the kind of the headline. `new_leader` has won in the last step.
-fn assert_true_headline(model: &Model, headline: &str, new_leader: Option<u8>, context: &str) -> &'static str {
-    let running = model.those(|node| node.is_up);
-    let term = running.iter().map(|&id| model.node(id).term).max().unwrap_or(0);
-    let with_role = |role| model.those(|node| node.is_up && node.term == term && node.role == role);
-    let candidates = with_role(RoleKind::Candidate);
-    let contenders: Vec<_> = candidates.iter().copied().filter(|&id| model.can_win(id, |voter| voter.is_up)).collect();
-    let losers: Vec<_> = candidates.iter().copied().filter(|&id| !model.can_win(id, |_| true)).collect();
-    let (kind, is_true) = if let Some(leader) = new_leader.or(with_role(RoleKind::Leader).pop()) {
-        ("won", headline == format!("Node {} is the leader of term {}.", leader + 1, model.node(leader).term))
-    } else if let ([candidate], []) = (&contenders[..], &losers[..]) {
-        let count = model.node(*candidate).granted.len();
-        ("counting", headline == format!("Node {} has {count} of the 3 votes it needs.", candidate + 1))
-    } else if !contenders.is_empty() {
-        let claimed =
-            (named(headline.split(" can ").next().unwrap()), named(headline.split(" but ").nth(1).unwrap_or("")));
-        ("open", claimed == (contenders, losers))
-    } else if running.len() < 3 {
-        ("too few", headline.starts_with(&format!("Only {} of", running.len())) || running.is_empty())
-    } else if candidates.is_empty() {
-        ("vacant", headline == "There is no leader.")
-    } else if losers != candidates {
-        ("down", headline.contains("cannot win while"))
-    } else if headline == format!("Split vote: no candidate can win term {term}.") {
-        // No message that was lost could have changed that.
-        let could_have_won = |&id: &u8| {
-            let mut voters = model.node(id).granted.clone();
-            voters.extend(
-                model.those(|voter| voter.is_up && (voter.term < term || voter.vote.is_none_or(|vote| vote == id))),
-            );
-            voters.len() >= 3
-        };
-        ("split", candidates.len() > 1 && !candidates.iter().any(could_have_won))
+/// Returns the kind of the headline.
+fn assert_true_headline(model: &Model, headline: &str, context: &str) -> &'static str {
+    let running_count = model.those(|node| node.is_up).len();
+    let with_role = |role| model.those(|node| node.is_up && node.role == role);
+    let (leaders, candidates) = (with_role(RoleKind::Leader), with_role(RoleKind::Candidate));
+    let can_win = |&id: &u8| model.can_win(id, |voter| voter.is_up);
+    let is_quiet = leaders.is_empty() && !candidates.iter().any(can_win);
+    let subject = |verb: &str| headline.split_once(verb).map(|(nodes, _)| named(nodes));
+    let (kind, is_true) = if running_count < 3 {
+        ("too few", headline.starts_with(&format!("Only {running_count} of")) || running_count == 0)
+    } else if let Some(nodes) = subject(" are leaders") {
+        ("leaders", nodes == leaders)
+    } else if let Some(nodes) = subject(" is the ") {
+        let is_outrun = |&id: &u8| model.node(id).term > model.node(nodes[0]).term;
+        ("won", nodes == leaders && !candidates.iter().any(is_outrun))
+    } else if let Some([node]) = subject(" is a candidate").as_deref() {
+        let count = model.node(*node).granted.len();
+        ("counting", candidates.contains(node) && headline.contains(&format!("with {count} vote")))
+    } else if let Some(nodes) = subject(" are candidates") {
+        ("open", nodes.iter().all(|node| candidates.contains(node)))
+    } else if let Some(nodes) = subject(" cannot win") {
+        ("lost", nodes.iter().all(|node| candidates.contains(node)) && !candidates.iter().any(can_win))
+    } else if headline.starts_with("The vote is split") {
+        ("split", candidates.len() > 1 && !candidates.iter().any(can_win))
+    } else if let Some(nodes) = subject(" did not win").or_else(|| subject(" stepped down")) {
+        ("ended", nodes.iter().all(|&node| !leaders.contains(&node) && !(candidates.contains(&node) && can_win(&node))))
     } else {
-        ("lost", headline.ends_with(&format!(" cannot win term {term}.")) && named(headline) == losers)
+        ("vacant", headline == "There is no leader." && is_quiet && candidates.is_empty())
     };
     assert!(is_true, "{context}: {kind}: {headline}");
     kind
@@ -210,7 +209,6 @@ fn the_page_agrees_with_the_paper_over_random_timeouts_deliveries_and_faults() {
     for seed in seeds(300) {
         let (mut tab, mut model, random) = (BrowserTab::open("?election"), Model::new(), &mut Random::new(seed));
         for turn in 0..50 {
-            let leaders_before = model.those(|node| node.role == RoleKind::Leader);
             let (running, down) = (model.those(|node| node.is_up), model.those(|node| !node.is_up));
             let waiting = model.those(|node| node.is_up && node.role != RoleKind::Leader);
             let indexes: Vec<_> = (0..model.messages.len()).collect();
@@ -246,9 +244,7 @@ fn the_page_agrees_with_the_paper_over_random_timeouts_deliveries_and_faults() {
             }
             let context = format!("seed {seed}, turn {turn}, {}", tab.address());
             assert_same_picture(&model, &tab, &context);
-            let new_leader =
-                model.those(|node| node.role == RoleKind::Leader).into_iter().find(|id| !leaders_before.contains(id));
-            kinds.insert(assert_true_headline(&model, &tab.caption().headline, new_leader, &context));
+            kinds.insert(assert_true_headline(&model, &tab.caption().headline, &context));
 
             let (steps, session) = (tab.page().source().steps().unwrap(), tab.page().session().unwrap());
             assert_eq!(steps.last().unwrap().position, session.position(), "{context}");
@@ -257,5 +253,6 @@ fn the_page_agrees_with_the_paper_over_random_timeouts_deliveries_and_faults() {
             }
         }
     }
-    assert_eq!(Vec::from_iter(kinds), ["counting", "down", "lost", "open", "split", "too few", "vacant", "won"]);
+    let usual_kinds = BTreeSet::from(["counting", "ended", "lost", "open", "split", "too few", "vacant", "won"]);
+    assert!(kinds.is_superset(&usual_kinds), "{kinds:?}");
 }

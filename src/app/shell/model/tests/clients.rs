@@ -47,7 +47,7 @@ fn a_read_without_a_majority_is_reported_to_block_its_client() {
     visit.send(Effect::Act(ClusterAction::Read));
     assert_eq!(visit.page.source().steps().unwrap().pop().unwrap().name, "A read was submitted");
     visit.send(Effect::Act(ClusterAction::Write));
-    assert_eq!(visit.page.source().narration().unwrap().headline.plain(&[]), "New writes cannot commit.");
+    assert_eq!(visit.page.source().narration().unwrap().headline.plain(&[]), "Only 2 of the 5 nodes are running.");
     assert!(visit.page.session().unwrap().sim().reads().iter().all(|read| read.response.is_none()));
 }
 

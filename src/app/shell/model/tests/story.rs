@@ -178,7 +178,7 @@ fn a_copy_in_flight_arrives_before_the_verdict() {
     let mut tab = BrowserTab::open(&url("late-copy"));
     let bid = offer(&mut tab, ALICE, "Bid $50");
     tab.send(bid);
-    assert_eq!(tab.page().scene.as_ref().unwrap().flights[0].text, "bid $50");
+    assert_eq!(tab.page().scene.as_ref().unwrap().flights[0].text.name, "bid $50");
     let crash = offer(&mut tab, node(1), "Crash");
     tab.send(crash);
     assert_eq!(card(&tab).verdict, None);
@@ -279,7 +279,8 @@ pub fn assert_shows_nothing_early(tab: &BrowserTab) {
     ];
     let (page, scene) = (tab.page(), tab.page().scene.as_ref().unwrap());
     let nodes = scene.nodes.iter().map(|node| format!("{} {} {} ", node.name, node.hint, node.state_word));
-    let arrows = scene.flights.iter().map(|flight| format!("{} {} ", flight.text, flight.label));
+    let arrows =
+        scene.flights.iter().map(|flight| format!("{} {} {} ", flight.text.name, flight.text.summary(), flight.label));
     let text = nodes
         .chain(arrows)
         .chain(receipts(tab))

@@ -90,9 +90,7 @@ fn hidden_message_types_are_not_drawn() {
         votes += all.flights.len() - rest.flights.len();
         others += rest.flights.len();
         assert!(
-            rest.flights
-                .iter()
-                .all(|flight| !["Vote", "PreVote", "granted", "rejected"].contains(&flight.text.as_str()))
+            rest.flights.iter().all(|flight| !["Vote", "PreVote", "RequestVote"].contains(&flight.text.name.as_str()))
         );
     }
     assert!(votes > 50 && others > 50, "{votes} {others}");

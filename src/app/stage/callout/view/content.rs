@@ -168,12 +168,13 @@ impl Callout {
         self.reason.is_ignored || self.reason.text.starts_with(&label!("callout-changed-rule"))
     }
 
-    /// Whether the result would mislead without its reason, because a changed rule, a lost log or a late message is
-    /// behind it.
+    /// Whether the result would mislead without its reason, because a changed rule, a lost log, or a late or repeated
+    /// message is behind it.
     pub(super) fn needs_reason(&self) -> bool {
         self.cites_changed_rule()
             || self.standard_outcome.is_some()
             || self.reason.lost_log.is_some()
+            || self.reason.is_repetition
             || self.outcome == Outcome::IgnoreLate
     }
 

@@ -90,6 +90,10 @@ fn known_leader_reason(speaker: Speaker<'_>) -> Option<String> {
 pub(super) fn vote(speaker: Speaker<'_>) -> Option<Statement> {
     let (decision, candidate_name) = (speaker.decision, speaker.peer_name()?);
     let reason = match decision.check.name {
+        _ if speaker.repeats_vote() && !decision.ignores_rule() => {
+            let text = label!("callout-repeated-vote", term = speaker.current_term_text()?);
+            Reason { variables: vec![(decision.node, &VOTE_KEYS)], is_repetition: true, ..text.into() }
+        }
         RuleName::UpToDate => log_comparison_reason(speaker)?,
         RuleName::OneVote | RuleName::RepeatVote => earlier_vote_reason(speaker)?,
         RuleName::LeaderContact | RuleName::PreVoteContact => active_leader_reason(speaker)?.into(),
@@ -122,9 +126,7 @@ pub(super) fn tally(speaker: Speaker<'_>) -> Option<Statement> {
     let sim = speaker.sim_after;
     let rejected_by =
         check.nodes(&[ValueName::RejectedBy]).unwrap_or(sim.votes(*node)?.refused).intersection(voters.all());
-    let has_given_up = !matches!(sim.status(*node)?.role, RoleKind::Candidate | RoleKind::Prospective);
-    let is_lost =
-        *outcome == Outcome::AwaitVotes && (has_given_up || !voters.is_majority(voters.all().without(rejected_by)));
+    let is_lost = speaker.decision.knows_defeat(sim);
     let outcome_text = match outcome {
         _ if is_lost && is_pre_vote => label!("callout-lose-pre-vote"),
         _ if is_lost => label!("callout-lose"),
@@ -133,6 +135,10 @@ pub(super) fn tally(speaker: Speaker<'_>) -> Option<Statement> {
         _ if is_pre_vote => label!("callout-await-pre-votes"),
         _ => label!("callout-await-votes"),
     };
+    if speaker.repeats_vote() {
+        let text = label!("callout-counted-once", node = speaker.peer_name()?);
+        return Some((outcome_text, Reason { counted_nodes: granted_by, is_repetition: true, ..text.into() }));
+    }
     let votes_text =
         |count: u64| label!(if is_pre_vote { "callout-pre-votes" } else { "callout-votes" }, count = count);
     let vote_count = u64::from(granted_by.len());

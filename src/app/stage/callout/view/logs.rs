@@ -4,7 +4,7 @@
 //! in the message, and `own` is the node's. `Terminology::pulls` is true for KRaft.
 
 use super::speaker::{Reason, Speaker, Statement};
-use crate::decision::{Compared, Decision};
+use crate::decision::{Compared, Decision, NoEffect};
 use crate::explain::entry_on;
 use crate::label;
 use crate::raft::Replica;
@@ -83,37 +83,32 @@ pub(super) fn rejection(speaker: Speaker<'_>) -> Option<Statement> {
     })
 }
 
-/// Why a node ignores a response.
-fn late_response_reason(speaker: Speaker<'_>) -> Option<Reason> {
+/// A node gets a response that comes too late to matter, or entries that later ones have overtaken.
+pub(super) fn late_message(speaker: Speaker<'_>) -> Option<Statement> {
     let Decision { node, peer, check, .. } = speaker.decision;
-    let about_term = |message_id, term| {
-        Some(label!(message_id, theirs = speaker.term_text(term), own = speaker.current_term_text()?).into())
+    let about_term = |message_id, term: u32| {
+        Some(label!(message_id, theirs = speaker.term_text(term.into()), own = speaker.current_term_text()?).into())
     };
-    match check.name {
-        RuleName::CurrentElection => {
-            about_term("callout-old-election", check.number(&[ValueName::Term, ValueName::Epoch])?)
-        }
-        RuleName::NoProgress => {
+    let reason = match NoEffect::by_check(check, speaker.sim_after)? {
+        NoEffect::HasEntries => return Some((label!("callout-keep-log"), label!("callout-has-entries").into())),
+        NoEffect::EarlierElection(term) => about_term("callout-old-election", term)?,
+        NoEffect::EarlierTerm(term) => about_term("callout-old-response", term)?,
+        NoEffect::KnownMatch => {
             let peers = speaker.sim_before.replica(*node)?.peers()?;
             let match_index = peers.iter().find(|view| Some(view.id) == *peer)?.matched?;
             let text = label!("callout-known-match", index = speaker.index_text(match_index.checked_sub(1)?));
-            Some(Reason { variables: vec![((*peer)?, &["matchIndex"])], ..text.into() })
+            Reason { variables: vec![((*peer)?, &["matchIndex"])], ..text.into() }
         }
-        RuleName::ExpectedResponse | RuleName::OnlyLeader => match speaker.message_term()? {
-            term if term < speaker.sim_after.status(*node)?.epoch => about_term("callout-old-response", term.into()),
-            _ if check.name == RuleName::OnlyLeader => Some(label!("callout-no-longer-leader").into()),
-            _ => Some(label!("callout-not-awaited").into()),
-        },
-        _ => about_term("callout-old-response", check.number(&[ValueName::Term, ValueName::Epoch])?),
-    }
-}
-
-/// A node gets a response that comes too late to matter, or entries that later ones have overtaken.
-pub(super) fn late_message(speaker: Speaker<'_>) -> Option<Statement> {
-    if speaker.decision.check.name == RuleName::Consistency {
-        return Some((label!("callout-keep-log"), label!("callout-has-entries").into()));
-    }
-    Some((label!("callout-ignore-response", node = speaker.peer_name()?), late_response_reason(speaker)?))
+        NoEffect::NoLongerLeader => label!("callout-no-longer-leader").into(),
+        NoEffect::NotAwaited => label!("callout-not-awaited").into(),
+        // No check stops these, and every run has them.
+        NoEffect::ReceiverDown
+        | NoEffect::AlreadyWon
+        | NoEffect::RepeatedVote
+        | NoEffect::OutdatedRejection
+        | NoEffect::NothingNew => return None,
+    };
+    Some((label!("callout-ignore-response", node = speaker.peer_name()?), reason))
 }
 
 /// A Raft leader lowers a follower's nextIndex, and retries or sends a snapshot.

@@ -3,14 +3,14 @@
 
 use crate::app::common::view::table_parts::TERM_KEYS;
 use crate::app::stage::cluster::view::scene::node_label;
-use crate::decision::{Compared, Decision};
+use crate::decision::{Compared, Decision, repeats_vote};
 use crate::explain::entry_on;
 use crate::label;
 use crate::raft::checks::ValueName;
 use crate::raft::{ReplicaId, ReplicaSet, RuleChange, Voters};
 use crate::report::wording;
 use crate::session::Session;
-use crate::sim::{Sim, TraceEventKind};
+use crate::sim::Sim;
 use crate::text::{Phrases, Terminology};
 
 /// The reason for a decision, and where the picture shows the values that the node compared.
@@ -25,6 +25,8 @@ pub struct Reason {
     pub counted_nodes: ReplicaSet,
     /// Whether this is an objection that a changed rule lets the node ignore.
     pub is_ignored: bool,
+    /// Whether the node has granted or counted the same vote before.
+    pub is_repetition: bool,
     /// Says that the log which a voter compared has lost entries.
     pub lost_log: Option<String>,
 }
@@ -79,12 +81,9 @@ impl Speaker<'_> {
         Some(self.term_text(self.sim_after.status(self.decision.node)?.epoch.into()))
     }
 
-    /// The term of the message that has arrived.
-    pub fn message_term(self) -> Option<u32> {
-        self.sim_after.last_step().iter().find_map(|event| match event.kind {
-            TraceEventKind::Delivered { summary, .. } => Some(summary.epoch),
-            _ => None,
-        })
+    /// Whether it grants or counts a vote for the second time.
+    pub fn repeats_vote(self) -> bool {
+        repeats_vote(self.sim_before, self.sim_after.last_step())
     }
 
     /// The position of an entry as the protocol counts it, such as "index 3".

@@ -3,7 +3,8 @@
 //!
 //! A ballot shows only what its candidate knows. A vote that is still in flight appears at the voter and on its arrow.
 
-use crate::raft::{NoteCategory, ReplicaId, ReplicaSet, RoleKind, Voters};
+use crate::explain::seeks_votes;
+use crate::raft::{NoteCategory, ReplicaId, ReplicaSet, RoleKind, Traffic, Verdict, Voters};
 use crate::session::Session;
 use crate::sim::{Sim, TraceEvent, TraceEventKind};
 
@@ -37,9 +38,8 @@ impl Ballot {
 
     /// The ballot of a node that is requesting votes or pre-votes.
     pub fn in_progress(sim: &Sim, id: ReplicaId) -> Option<Self> {
-        let (role, tally) = (sim.status(id)?.role, sim.votes(id)?);
-        matches!(role, RoleKind::Candidate | RoleKind::Prospective)
-            .then(|| Self::new(tally.voters, tally.granted, tally.refused))
+        let tally = sim.votes(id).filter(|_| seeks_votes(sim, id))?;
+        Some(Self::new(tally.voters, tally.granted, tally.refused))
     }
 
     /// The ballot of a node's last candidacy, if that was recent. The replica itself discards its tally when it ends.
@@ -73,7 +73,30 @@ impl Ballot {
         // The history may not reach back to the start of the election, and the voters may have changed since. So the
         // result is trusted only if it looks like the moment of a win: a majority that one vote fewer could break.
         let is_deciding = |id| !voters.is_majority(ballot.granted.without(ReplicaSet::only(id)));
-        (voters.is_majority(ballot.granted) && ballot.granted.iter().any(is_deciding)).then_some(ballot)
+        (voters.is_majority(ballot.granted) && ballot.granted.iter().any(is_deciding))
+            .then(|| ballot.with_late_responses(session, leader))
+    }
+
+    /// Adds the responses that have reached a leader since its win. It no longer counts them, but their arrows are gone,
+    /// and their senders' labels show the votes.
+    fn with_late_responses(mut self, session: &Session, leader: ReplicaId) -> Self {
+        let term = session.sim().status(leader).map_or(0, |status| status.epoch);
+        let past_steps = session.traces().rev().skip_while(|&(step, _)| step > session.begun()).map(|(_, trace)| trace);
+        for event in past_steps.take_while(|trace| !takes_role(trace, leader, RoleKind::Leader)).flatten() {
+            let TraceEventKind::Delivered { from, summary, .. } = event.kind else { continue };
+            if (event.replica, summary.traffic(), summary.epoch) != (leader, Traffic::Votes, term) {
+                continue;
+            }
+            // A late answer to a pre-vote or to an earlier request looks the same, but need not agree with the vote.
+            let voter = session.sim().status(from).filter(|status| status.epoch == term);
+            let has_voted = voter.map(|status| status.voted == Some(leader));
+            match summary.verdict {
+                Verdict::Granted if has_voted != Some(false) => self.granted.insert(from),
+                Verdict::Refused if has_voted != Some(true) => self.rejected.insert(from),
+                _ => {}
+            }
+        }
+        Self::new(self.voters, self.granted, self.rejected)
     }
 
     /// A node's ballot, up to the event that elects it. With `stays_after_win`, a leader's ballot stays after that.

@@ -5,7 +5,7 @@ use crate::app::common::view::consistency_check::ConsistencyCheck;
 use crate::label;
 use crate::order::Order;
 use crate::raft::{AnyKind, MessageSummary, ReplicaId, RequestPurpose, Rpc, Traffic, Verdict};
-use crate::report::rpc::{MessageId, MessageName, MessageNamer, accessible_name, carried_entries};
+use crate::report::rpc::{MessageId, MessageName, MessageNamer, ReplyOutcome, Sign, accessible_name, carried_entries};
 use crate::session::Session;
 use crate::sim::{Command, FlightName, Placed, TraceEventKind};
 use std::rc::Rc;
@@ -23,6 +23,37 @@ pub enum MessageStyle {
     HeartbeatResponse,
 }
 
+/// The words from which an arrow's label is made.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct ArrowText {
+    /// The RPC, or a client's request. It is empty for a response in the story, which has not introduced RPCs yet.
+    pub name: String,
+    /// Whether the label may name the message's term.
+    pub has_term: bool,
+    pub outcome: Option<ReplyOutcome>,
+}
+
+impl ArrowText {
+    pub fn request(name: String) -> Self {
+        Self { name, ..Self::default() }
+    }
+
+    pub fn response(sign: Sign, words: String) -> Self {
+        Self { outcome: Some(ReplyOutcome::new(sign, words)), ..Self::default() }
+    }
+
+    /// A response by its outcome, and a request by its name.
+    pub fn summary(&self) -> String {
+        self.outcome.as_ref().map_or_else(|| self.name.clone(), ToString::to_string)
+    }
+}
+
+impl From<&MessageName> for ArrowText {
+    fn from(name: &MessageName) -> Self {
+        Self { name: name.name.clone(), has_term: name.has_term, outcome: name.outcome.clone() }
+    }
+}
+
 /// A message between two nodes, or between a client and a node.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Flight {
@@ -34,8 +65,7 @@ pub struct Flight {
     /// Its number on the link.
     pub number: u32,
     pub style: MessageStyle,
-    /// The RPC name and term. A reply has its outcome on a second line.
-    pub text: String,
+    pub text: ArrowText,
     /// Its accessible name.
     pub label: String,
     /// Whether an action delayed it, swapped it with another message, or created it as a duplicate.
@@ -124,7 +154,7 @@ pub(crate) fn basic_flight(
         to,
         number,
         style: message_style(summary),
-        text: name.outcome.as_ref().map_or_else(|| name.title.clone(), |outcome| format!("{}\n{outcome}", name.title)),
+        text: name.into(),
         entries: Vec::new(),
         term: summary.epoch,
         flight_us,
@@ -210,7 +240,8 @@ pub(crate) fn flights(session: &Session) -> Vec<Rc<Flight>> {
             // A rejection by the log consistency check names the index that did not match, counted from 1.
             let is_rejection = base_flight.is_rejection;
             if is_rejection && let Some(check) = ConsistencyCheck::of(sim, key.from, key.to, &flight.message) {
-                base_flight.text = format!("{}\n{}", name.title, label!("arrow-no-match", index = check.offset + 1));
+                let words = label!("arrow-no-match", index = check.offset + 1);
+                base_flight.text.outcome = Some(ReplyOutcome::new(Sign::No, words));
             }
             let flight_name = (key.from, key.to, key.number, key.is_copy);
             let is_manipulated = was_manipulated(session, flight_name);

@@ -8,7 +8,6 @@ pub mod next_task;
 mod obstacle;
 pub mod player;
 pub mod recorded;
-pub mod repeats;
 pub mod round;
 mod routine_write;
 mod skip;

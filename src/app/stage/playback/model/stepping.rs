@@ -1,12 +1,12 @@
 //! Implements *Step* and *Back*. They pass over routine events such as most heartbeats, and stop
 //! [where something is learned](crate::report::stops), or at a notable [decision](crate::decision::Decision).
 
-use super::repeats::RepeatedOutcome;
 use crate::app::common::view::observation::is_event_of;
 use crate::app::stage::callout::view::commits::deserves_stop;
 use crate::decision::Decision;
 use crate::raft::ReplicaId;
 use crate::report::changes::SEARCHED_STEPS_MAX;
+use crate::report::repeats::RepeatedOutcome;
 use crate::report::stops::{is_stop, last_stop};
 use crate::session::Session;
 

@@ -3,12 +3,14 @@
 
 use super::writes::Rejection;
 use crate::app::stage::cluster::view::walls::Wall;
+use crate::decision::repeats_vote;
 use crate::explain::leaders;
 use crate::milestone::{LogEntry, is_retry};
+use crate::raft::Family;
 use crate::report::flights::{find_flight, message_of, triggering_event};
 use crate::report::rpc::{carried_entries, checked_offset};
 use crate::session::Session;
-use crate::sim::{Command, Sim, TraceEvent, TraceEventKind};
+use crate::sim::{Command, Sim, TraceEvent, TraceEventKind, notes_of};
 use std::collections::BTreeMap;
 
 #[derive(Debug, Default)]
@@ -19,6 +21,8 @@ pub struct Delivery {
     pub checks_log: bool,
     /// The wall through which it has come.
     pub wall: Option<Wall>,
+    /// Whether its receiver grants or counts the same vote again.
+    pub repeats_vote: bool,
 }
 
 impl Delivery {
@@ -36,6 +40,7 @@ impl Delivery {
             checks_log: leaders(sim).all(|(leader, _)| leader != to)
                 && flight.is_some_and(|flight| checked_offset(&flight.message, from).is_some()),
             wall: Wall::between(sim, from, to),
+            repeats_vote: repeats_vote(sim, trace),
         })
     }
 }
@@ -43,12 +48,17 @@ impl Delivery {
 /// The deliveries of the steps that end at these ascending positions, as far as their names can need them. An
 /// unfinished step has none.
 pub fn deliveries(session: &Session, positions: &[u64]) -> BTreeMap<u64, Delivery> {
-    let mut commands = session.commands().iter().map(|action| action.command);
-    let has_walls = commands.any(|command| matches!(command, Command::Partition { .. } | Command::SetCut { .. }));
+    let commands = || session.commands().iter().map(|action| action.command);
+    let has_walls = commands().any(|command| matches!(command, Command::Partition { .. } | Command::SetCut { .. }));
+    // A KRaft candidate repeats a request that gets no response.
+    let may_repeat_votes = session.base().protocol.family() == Family::KRaft
+        || commands().any(|command| matches!(command, Command::Duplicate { .. }));
     let needed_trace = |&position: &u64| {
         let trace = session.trace_at(position)?;
         let is_unfinished = session.is_open() && position == session.begun();
-        (!is_unfinished && (has_walls || Rejection::find(trace).is_some())).then_some((position, trace))
+        let may_repeat_vote = may_repeat_votes && notes_of(trace).any(|note| note.vote().is_some());
+        (!is_unfinished && (has_walls || may_repeat_vote || Rejection::find(trace).is_some()))
+            .then_some((position, trace))
     };
     let traces: BTreeMap<u64, &[TraceEvent]> = positions.iter().filter_map(needed_trace).collect();
     let mut deliveries = BTreeMap::new();

@@ -86,7 +86,8 @@ fn command_template(command: Command) -> Option<NameTemplate> {
 }
 
 /// What a node did, unless the names of the step's results already say so.
-fn change_template(change: Change, input: &Input, results: &[Milestone]) -> Option<NameTemplate> {
+fn change_template(change: Change, input: &Input, contents: &StepContents) -> Option<NameTemplate> {
+    let (results, is_repeated) = (&contents.results, contents.delivery.repeats_vote);
     let notes = notes_of(&input.events);
     let new_role = notes.clone().rev().find_map(|note| Some(note.role_change()?.to));
     let is_pre_vote = notes.clone().any(|note| note.is_pre_vote());
@@ -104,9 +105,11 @@ fn change_template(change: Change, input: &Input, results: &[Milestone]) -> Opti
         Change::Campaigns(node) => about_node("step-campaigns", node),
         Change::Vote { by: voter, to: candidate, is_granted: false } => ("step-rejects", voter, candidate),
         Change::Vote { by: voter, to: candidate, .. } if is_pre_vote => ("step-pre-votes", voter, candidate),
+        Change::Vote { by: voter, to: candidate, .. } if is_repeated => ("step-votes-again", voter, candidate),
         Change::Vote { by: voter, to: candidate, .. } => ("step-votes", voter, candidate),
         Change::Counted { candidate, from, is_granted: false } => ("step-counts-rejection", candidate, from),
         Change::Counted { candidate, from, .. } if is_pre_vote => ("step-counts-pre-vote", candidate, from),
+        Change::Counted { candidate, from, .. } if is_repeated => ("step-counts-again", candidate, from),
         Change::Counted { candidate, from, .. } => ("step-counts", candidate, from),
         Change::Deposed(node) => match notes.filter(|note| note.ballot().is_some()).find_map(|note| note.vote()) {
             Some((candidate, true)) if !is_pre_vote => ("step-steps-down-and-votes", node, candidate),
@@ -278,7 +281,7 @@ fn input_name(session: &Session, input: &Input, contents: &StepContents) -> Opti
         return Some((name, true));
     }
     let change = change(&input.events, /* is_commit */ false);
-    if let Some(template) = change.and_then(|change| change_template(change, input, &contents.results)) {
+    if let Some(template) = change.and_then(|change| change_template(change, input, contents)) {
         return Some((sentence(template), matches!(change, Some(Change::Counted { .. }))));
     }
     let Delivery { writes, checks_log, .. } = &contents.delivery;
@@ -290,19 +293,19 @@ fn input_name(session: &Session, input: &Input, contents: &StepContents) -> Opti
 
 /// Drops the results that the name of an input includes: the append of a write that the user has sent, and the stepping
 /// down of a leader that has then answered a vote request.
-fn unnamed_results(inputs: &[Input], results: &[Milestone]) -> Vec<Milestone> {
+fn unnamed_results(inputs: &[Input], contents: &StepContents) -> Vec<Milestone> {
     let is_write = |input: &Input| matches!(action_of(input), Some(Command::Append { .. }));
     let votes_after_stepping_down = |input: &Input| {
         action_of(input).is_none_or(|action| matches!(action, Command::RunNow { .. }))
             && matches!(change(&input.events, /* is_commit */ false),
-                Some(change @ Change::Deposed(_)) if change_template(change, input, results).is_some())
+                Some(change @ Change::Deposed(_)) if change_template(change, input, contents).is_some())
     };
     let is_included = |result: &&Milestone| match result {
         Milestone::LogChanged { .. } => matches!(inputs, [input] if is_write(input)),
         Milestone::SteppedDown { .. } => inputs.iter().any(votes_after_stepping_down),
         _ => false,
     };
-    results.iter().filter(|result| !is_included(result)).cloned().collect()
+    contents.results.iter().filter(|result| !is_included(result)).cloned().collect()
 }
 
 /// Joins the rows of a step, for a place that has only one line for it.
@@ -319,7 +322,7 @@ pub(crate) fn step_names(
 ) -> Vec<String> {
     let mut inputs = told_inputs(trace);
     let input_count = inputs.len();
-    let results = unnamed_results(&inputs, &contents.results);
+    let results = unnamed_results(&inputs, contents);
     if input_count > SHORT_TEXT_INPUTS_MAX {
         let mut free_places = 1..SHORT_TEXT_INPUTS_MAX;
         inputs.retain(|input| input.is_trigger || is_notable(&input.events) && free_places.next().is_some());

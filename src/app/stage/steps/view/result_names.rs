@@ -1,7 +1,8 @@
 //! Names [milestones](crate::milestone) in a few words, for the list of steps, the timeline and the answer to a question.
 
+use crate::explain::Campaign;
 use crate::label;
-use crate::milestone::{Campaign, DefeatCause, LogEntry, Milestone, Read, Reconfiguration, StepDownReason};
+use crate::milestone::{DefeatCause, LogEntry, Milestone, Read, Reconfiguration, StepDownReason};
 use crate::raft::{ReadWait, ReplicaId, ReplicaSet};
 use crate::report::entry_names::{control_entry_name, list_writes, list_writes_as_subject, read_result};
 use crate::report::refusals::refusal_name;

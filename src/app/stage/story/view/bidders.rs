@@ -7,7 +7,7 @@
 
 use super::names::{bidder_name, node_name, price};
 use crate::app::stage::cluster::view::clients::{NamedClient, RECEIPT_LINES_MAX, Receipt, ReceiptState};
-use crate::app::stage::cluster::view::messages::{Flight, MessageStyle};
+use crate::app::stage::cluster::view::messages::{ArrowText, Flight, MessageStyle};
 use crate::app::stage::cluster::view::scene::NO_TERM;
 use crate::explain::leaders;
 use crate::label;
@@ -15,6 +15,7 @@ use crate::lesson::StoryPlace;
 use crate::lesson::story::{self, BID_LATENCY_US, Bid, Bidder, Flaw, Status, Vocabulary, bids, is_saved, receipts};
 use crate::order::Order;
 use crate::raft::{ReplicaId, Traffic};
+use crate::report::rpc::Sign;
 use crate::session::Session;
 use crate::sim::{Sim, TraceEventKind, client_id};
 
@@ -114,11 +115,10 @@ fn answered_bids(session: &Session) -> Vec<(Bid, ReplicaId, u64)> {
 fn flight(bid: Bid, node: ReplicaId, style: MessageStyle, sent_us: u64, vocabulary: Vocabulary) -> Flight {
     let mut endpoints = [(client_id(bid.bidder as u8), bidder_name(bid.bidder)), (node, node_name(node, vocabulary))];
     let text = if style == MessageStyle::Request {
-        label!("story-arrow-bid", price = price(bid.value))
+        ArrowText::request(label!("story-arrow-bid", price = price(bid.value)))
     } else {
         endpoints.reverse();
-        // In the text of an arrow, the outcome of a response follows a line break.
-        format!("\n✓ {}", label!("story-arrow-saved"))
+        ArrowText::response(Sign::Yes, label!("story-arrow-saved"))
     };
     let [(from, sender_name), (to, receiver_name)] = endpoints;
     Flight {
@@ -127,7 +127,7 @@ fn flight(bid: Bid, node: ReplicaId, style: MessageStyle, sent_us: u64, vocabula
         to,
         number: u32::try_from(bid.value).unwrap_or(u32::MAX),
         style,
-        label: label!("story-message", name = text.trim(), from = sender_name, to = receiver_name),
+        label: label!("story-message", name = text.summary(), from = sender_name, to = receiver_name),
         text,
         is_altered: false,
         // A bid is drawn as data.

@@ -122,6 +122,7 @@ impl Narrator<'_> {
                 label!("story-says-voted", who = voted_for_name()?)
             }
             _ if self.vocabulary < Vocabulary::Terms => is_granted.then(|| label!("story-says-asked"))?,
+            _ if callout.reason.is_repetition => callout.reason.text.clone(),
             RuleName::UpToDate if self.vocabulary < Vocabulary::Logs => {
                 let may_have_forgotten = self.may_have_forgotten_vote(callout.node);
                 let message_id = if may_have_forgotten { "story-says-forgotten-vote" } else { "story-says-first-vote" };
@@ -153,14 +154,13 @@ impl Narrator<'_> {
             have = vote_count,
             need = decision.check.number(&[ValueName::Majority, ValueName::Quorum])?
         );
-        let tally = self.session.sim().votes(callout.node)?;
-        let can_win = tally.voters.is_majority(tally.voters.all().without(tally.refused));
+        let keeps_reason = decision.knows_defeat(self.session.sim()) || callout.reason.is_repetition;
         Some(match (callout.outcome, self.vocabulary) {
             (Outcome::Win, Vocabulary::Heartbeats) => (label!("story-says-take-over"), label!("story-says-silence")),
             _ if self.vocabulary < Vocabulary::Votes => return None,
             (Outcome::Win, Vocabulary::Votes) => (label!("story-says-take-over"), tally_text),
             (Outcome::Win, Vocabulary::Roles) => (label!("story-says-leader"), tally_text),
-            (Outcome::AwaitVotes, _) if !can_win => (callout.result.clone(), callout.reason.text.clone()),
+            (Outcome::AwaitVotes, _) if keeps_reason => (callout.result.clone(), callout.reason.text.clone()),
             _ => (callout.result.clone(), tally_text),
         })
     }

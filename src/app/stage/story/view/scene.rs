@@ -4,12 +4,12 @@
 
 use super::names::{node_name, price};
 use crate::app::stage::cluster::view::carried_entries::CarriedEntriesByMessage;
-use crate::app::stage::cluster::view::messages::{Flight, MessageStyle};
+use crate::app::stage::cluster::view::messages::{ArrowText, Flight, MessageStyle};
 use crate::app::stage::cluster::view::scene::{NO_TERM, Node, Scene};
 use crate::label;
 use crate::lesson::story::{Flaw, Vocabulary};
 use crate::raft::{Payload, ReplicaId, RoleKind, Traffic};
-use crate::report::rpc::carried_entries;
+use crate::report::rpc::{Sign, carried_entries};
 use crate::report::wording::language;
 use crate::session::Session;
 use crate::sim::client_number;
@@ -18,21 +18,26 @@ use std::rc::Rc;
 /// Early chapters disable elections with a timeout longer than this. Such a timer is not drawn.
 pub const DRAWN_TIMEOUT_MAX_US: u64 = 60_000_000;
 
-/// The simplified text of an arrow; `None` if that kind of message has not been introduced. As in [`Flight::text`], the
-/// outcome of a response follows a line break.
-fn arrow_text(flight: &Flight, vocabulary: Vocabulary) -> Option<String> {
+/// The simplified text of an arrow; `None` if that kind of message has not been introduced.
+fn arrow_text(flight: &Flight, vocabulary: Vocabulary) -> Option<ArrowText> {
     let (is_vote, is_rejection) = (flight.traffic == Traffic::Votes, flight.is_rejection);
     let (required_vocabulary, text) = match flight.style {
-        _ if is_rejection && is_vote => (Vocabulary::Votes, format!("\n✗ {}", label!("arrow-no-vote"))),
-        _ if is_rejection => (Vocabulary::Votes, format!("\n✗ {}", label!("arrow-rejected"))),
+        _ if is_rejection && is_vote => (Vocabulary::Votes, ArrowText::response(Sign::No, label!("arrow-no-vote"))),
+        _ if is_rejection => (Vocabulary::Votes, ArrowText::response(Sign::No, label!("arrow-rejected"))),
         MessageStyle::HeartbeatResponse => return None,
-        _ if client_number(flight.from).is_some() => (Vocabulary::Server, label!("story-arrow-write")),
-        _ if client_number(flight.to).is_some() => (Vocabulary::Server, format!("\n✓ {}", label!("story-arrow-saved"))),
-        MessageStyle::Heartbeat => (Vocabulary::Heartbeats, label!("arrow-heartbeat")),
-        MessageStyle::Request if is_vote => (Vocabulary::Votes, label!("arrow-vote-request")),
-        MessageStyle::Response if is_vote => (Vocabulary::Votes, format!("\n✓ {}", label!("arrow-vote"))),
-        MessageStyle::Request => (Vocabulary::Backups, label!("story-arrow-copy")),
-        MessageStyle::Response => (Vocabulary::Confirmations, format!("\n✓ {}", label!("story-arrow-confirmed"))),
+        _ if client_number(flight.from).is_some() => {
+            (Vocabulary::Server, ArrowText::request(label!("story-arrow-write")))
+        }
+        _ if client_number(flight.to).is_some() => {
+            (Vocabulary::Server, ArrowText::response(Sign::Yes, label!("story-arrow-saved")))
+        }
+        MessageStyle::Heartbeat => (Vocabulary::Heartbeats, ArrowText::request(label!("arrow-heartbeat"))),
+        MessageStyle::Request if is_vote => (Vocabulary::Votes, ArrowText::request(label!("arrow-vote-request"))),
+        MessageStyle::Response if is_vote => (Vocabulary::Votes, ArrowText::response(Sign::Yes, label!("arrow-vote"))),
+        MessageStyle::Request => (Vocabulary::Backups, ArrowText::request(label!("story-arrow-copy"))),
+        MessageStyle::Response => {
+            (Vocabulary::Confirmations, ArrowText::response(Sign::Yes, label!("story-arrow-confirmed")))
+        }
     };
     (vocabulary >= required_vocabulary).then_some(text)
 }
@@ -49,11 +54,8 @@ fn simplify_message(flight: &Flight, vocabulary: Vocabulary) -> Option<Flight> {
         |id| if client_number(id).is_some() { label!("page-client") } else { node_name(id, vocabulary) };
     let term = if vocabulary >= Vocabulary::Terms { flight.term } else { NO_TERM };
     // The picture gives the term as a colour. Two requests on one link may differ in nothing else.
-    let name = if term == NO_TERM {
-        text.trim().to_owned()
-    } else {
-        label!("story-message-term", name = text.trim(), term = term)
-    };
+    let name =
+        if term == NO_TERM { text.summary() } else { label!("story-message-term", name = text.summary(), term = term) };
     let accessible_name =
         label!("story-message", name = name, from = endpoint_name(flight.from), to = endpoint_name(flight.to));
     Some(Flight { text, label: accessible_name, term, rpc: None, ..flight })

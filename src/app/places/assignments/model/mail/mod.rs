@@ -8,7 +8,7 @@
 mod split;
 
 use super::checksum::strip_valid_checksum;
-use super::collection::{NO_RESULT, ReceivedResult, UNDECODED};
+use super::received::{Finding, ReceivedResult};
 use super::scan::{ENTRIES_MAX, scan};
 use super::submission::END;
 use crate::scenario::plain;
@@ -22,8 +22,26 @@ use std::collections::BTreeSet;
 const DEPTH_MAX: usize = 10;
 const NAME_CHARS_MAX: usize = 60;
 
-/// A result's origin (sender, subject and attachment), and its symbols: the characters that encode it.
-type MailResult = (String, String);
+/// What was found, and where: the sender, the subject and the attachment, as far as they are known yet.
+#[derive(PartialEq, Eq)]
+struct MailResult {
+    origin: String,
+    finding: Finding,
+}
+
+impl MailResult {
+    const fn new(finding: Finding) -> Self {
+        Self { origin: String::new(), finding }
+    }
+
+    fn at_line(self, line: usize) -> ReceivedResult {
+        ReceivedResult { file_name: String::new(), mail_origin: Some(self.origin), line, finding: self.finding }
+    }
+}
+
+fn outside_mail((line, symbols): (usize, String)) -> ReceivedResult {
+    MailResult::new(Finding::Symbols(symbols)).at_line(line)
+}
 
 /// Whether a result is complete and has the right checksum. Decoding it fully would add the page's translations to the
 /// worker.
@@ -32,7 +50,7 @@ fn is_intact(symbols: &str) -> bool {
 }
 
 fn results_in_text(text: &str) -> Vec<MailResult> {
-    scan(text).into_iter().map(|(_, symbols)| (String::new(), symbols)).collect()
+    scan(text).into_iter().map(|(_, symbols)| MailResult::new(Finding::Symbols(symbols))).collect()
 }
 
 /// A result is ASCII, so it is found even if the text around it is not valid.
@@ -45,9 +63,9 @@ fn results_in_bytes(bytes: &[u8]) -> Vec<MailResult> {
 /// placeholder, so that the lecturer still sees it listed.
 fn with_origin(name: &str, mut results: Vec<MailResult>) -> Vec<MailResult> {
     if results.is_empty() {
-        results.push((String::new(), NO_RESULT.to_owned()));
+        results.push(MailResult::new(Finding::NoResult));
     }
-    for (origin, _) in results.iter_mut().filter(|_| !name.is_empty()) {
+    for MailResult { origin, .. } in results.iter_mut().filter(|_| !name.is_empty()) {
         *origin = if origin.is_empty() { name.to_owned() } else { format!("{name} › {origin}") };
     }
     results
@@ -59,14 +77,16 @@ fn results_in_content(content: &[u8], depth: usize) -> Vec<MailResult> {
     if split::has_raw_headers(content) {
         return results_in_source(content, depth + 1)
             .into_iter()
-            .map(|(origin, _, symbols)| (origin, symbols))
+            .map(|result| MailResult { origin: result.mail_origin.unwrap_or_default(), finding: result.finding })
             .collect();
     }
     results_in_bytes(content)
 }
 
 fn results_in_part(part: MessagePart<'_>, depth: usize) -> Vec<MailResult> {
-    let intact_count = |results: &Vec<MailResult>| results.iter().filter(|(_, symbols)| is_intact(symbols)).count();
+    let intact_count = |results: &Vec<MailResult>| {
+        results.iter().filter(|result| result.finding.symbols().is_some_and(is_intact)).count()
+    };
     let results = match part.kind() {
         PartKind::Multipart => return Vec::new(),
         PartKind::Message(message) => return results_in_message(message, depth + 1),
@@ -101,13 +121,12 @@ fn is_inline_image(part: &MessagePart<'_>) -> bool {
 
 fn results_in_message(message: MessageRef<'_>, depth: usize) -> Vec<MailResult> {
     if depth > DEPTH_MAX {
-        return vec![(String::new(), UNDECODED.to_owned())];
+        return vec![MailResult::new(Finding::UndecodedMail)];
     }
     let mut results = Vec::<MailResult>::new();
     // A mail often has its body both as text and as HTML, so a repeated result is listed once.
     for result in message.parts().filter(|part| !is_inline_image(part)).flat_map(|part| results_in_part(part, depth)) {
-        let (_, symbols) = &result;
-        if symbols == NO_RESULT || !results.contains(&result) {
+        if result.finding == Finding::NoResult || !results.contains(&result) {
             results.push(result);
         }
         if results.len() > ENTRIES_MAX {
@@ -116,8 +135,10 @@ fn results_in_message(message: MessageRef<'_>, depth: usize) -> Vec<MailResult> 
     }
     // A result in the subject counts too, unless it is only the beginning of one in the body.
     let mut subject_results = results_in_text(message.subject().unwrap_or_default());
-    subject_results
-        .retain(|(_, subject_symbols)| !results.iter().any(|(_, symbols)| symbols.starts_with(subject_symbols)));
+    let begins_another = |start: &str| {
+        results.iter().filter_map(|result| result.finding.symbols()).any(|symbols| symbols.starts_with(start))
+    };
+    subject_results.retain(|result| !result.finding.symbols().is_some_and(begins_another));
     results.append(&mut subject_results);
     let sender = message.from().and_then(|from| from.first()).and_then(|address| address.address().or(address.name()));
     let sender_and_subject: Vec<_> =
@@ -138,11 +159,10 @@ fn results_in_pasted_sources(bytes: &[u8], depth: usize) -> Vec<ReceivedResult> 
     let mut mail_starts = split::mail_starts(bytes).peekable();
     let end_offset = |next_start: Option<&(usize, usize)>| next_start.map_or(bytes.len(), |&(_, offset)| offset);
     let (leading_text, ..) = UTF_8.decode(&bytes[..end_offset(mail_starts.peek())]);
-    let mut results: Vec<_> =
-        scan(&leading_text).into_iter().map(|(line_number, symbols)| (String::new(), line_number, symbols)).collect();
+    let mut results: Vec<_> = scan(&leading_text).into_iter().map(outside_mail).collect();
     while let Some((line_number, start_offset)) = mail_starts.next().filter(|_| results.len() <= ENTRIES_MAX) {
         let items = results_in_mail(&bytes[start_offset..end_offset(mail_starts.peek())], depth);
-        results.extend(items.into_iter().map(|(origin, symbols)| (origin, line_number, symbols)));
+        results.extend(items.into_iter().map(|result| result.at_line(line_number)));
     }
     results
 }
@@ -154,7 +174,7 @@ fn results_in_mailbox(bytes: &[u8], depth: usize) -> Vec<ReceivedResult> {
         lines_before += 1;
         // A mail program may show a source with its separator, so further sources may have been pasted after it.
         let items = results_in_pasted_sources(message.contents(), depth);
-        results.extend(items.into_iter().map(|(origin, line, symbols)| (origin, lines_before + line, symbols)));
+        results.extend(items.into_iter().map(|result| ReceivedResult { line: lines_before + result.line, ..result }));
         lines_before += memchr::memchr_iter(b'\n', message.contents()).count();
         if results.len() > ENTRIES_MAX {
             break;
@@ -168,15 +188,16 @@ fn results_in_source(bytes: &[u8], depth: usize) -> Vec<ReceivedResult> {
     if split::is_mailbox(&bytes) { results_in_mailbox(&bytes, depth) } else { results_in_pasted_sources(&bytes, depth) }
 }
 
-/// Each result, and each mail or attachment without one: its origin, the first line of its mail, and its symbols.
+/// Each result, and each mail or attachment without one, with the first line of its mail.
 #[must_use]
 pub fn read(bytes: &[u8]) -> Vec<ReceivedResult> {
     let mut results = results_in_source(bytes, 0);
     // A result may stand where the parser does not look, such as in a header. The source of an encoded part can make an
     // intact result look damaged, so only intact ones are added.
-    let mut listed: BTreeSet<_> = results.iter().map(|(_, _, symbols)| symbols.clone()).collect();
+    let mut listed: BTreeSet<_> =
+        results.iter().filter_map(|result| result.finding.symbols()).map(str::to_owned).collect();
     let found = scan(&String::from_utf8_lossy(bytes)).into_iter().chain(scan(&UTF_8.decode(bytes).0));
     let strays = found.filter(|(_, symbols)| is_intact(symbols) && listed.insert(symbols.clone()));
-    results.extend(strays.map(|(line_number, symbols)| (String::new(), line_number, symbols)));
+    results.extend(strays.map(outside_mail));
     results
 }

@@ -233,7 +233,11 @@ fn a_result_is_read_through_the_escapes_of_a_copied_body_or_an_export() {
         let storage = &mut Storage::default();
         let mut collection = Collection::open(small(), storage);
         assert_eq!(paste(&mut collection, &text, storage), Ok(1), "{text}");
-        assert_eq!((collection.entries[0].status, collection.entries[0].received.1), (Status::Counted, line), "{text}");
+        assert_eq!(
+            (collection.entries[0].status, collection.entries[0].received.line),
+            (Status::Counted, line),
+            "{text}"
+        );
     }
 }
 

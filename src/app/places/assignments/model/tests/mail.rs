@@ -1,11 +1,19 @@
 //! Results in mails and mailboxes.
 
-use super::super::collection::{NO_RESULT, UNDECODED};
-use super::super::mail::read;
+use super::super::mail;
 use super::super::submission::{Submission, student_id_in};
 use super::{assignment, solved};
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
+
+const NO_RESULT: &str = "no-result";
+const UNDECODED: &str = "undecoded";
+
+/// The origin, the line and the symbols of each result, as the browser stores them.
+fn read(source: &[u8]) -> Vec<(String, usize, String)> {
+    let stored = mail::read(source).into_iter().map(<(String, usize, String)>::from);
+    stored.map(|(origin, line, symbols)| (origin.trim_start_matches('\n').to_owned(), line, symbols)).collect()
+}
 
 fn result(id: &str) -> String {
     solved(assignment([1; 5]), id).encode()

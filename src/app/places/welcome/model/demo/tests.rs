@@ -20,7 +20,7 @@ fn leader_has_value(demo: &Demo) -> bool {
 #[test]
 fn a_visitor_sees_a_commit_a_crash_and_an_election_within_half_a_minute() {
     let mut demo = Demo::default();
-    assert_eq!((demo.scene.flights[0].text.as_str(), demo.client().description()), ("write", "client".to_owned()));
+    assert_eq!((demo.scene.flights[0].text.name.as_str(), demo.client().description()), ("write", "client".to_owned()));
     let write_ms = play_until_settled(&mut demo);
     assert_eq!((demo.client().description().as_str(), demo.link()), ("client, ✓ x = 1 saved", None));
     demo.toggle_node(demo.leader_to_crash().iter().next().unwrap());

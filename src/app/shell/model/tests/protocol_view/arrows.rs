@@ -93,8 +93,12 @@ fn kraft_replies_name_the_pre_vote_and_the_error() {
     let mut session = cluster(Family::KRaft, 3);
     time_out(&mut session, 1);
     bulk(&mut session, Bulk::Deliver(Scope::All));
-    let labels: Vec<String> = scene(&session).flights.iter().map(|flight| flight.text.clone()).collect();
-    for expected in ["PreVote e0\n✓ granted", "Fetch e0\n✗ NOT_LEADER_OR_FOLLOWER"] {
+    let labels: Vec<String> = scene(&session)
+        .flights
+        .iter()
+        .map(|flight| format!("{} {}", flight.text.name, flight.text.summary()))
+        .collect();
+    for expected in ["PreVote ✓ granted", "Fetch ✗ NOT_LEADER_OR_FOLLOWER"] {
         assert!(labels.iter().any(|label| label == expected), "{labels:?}");
     }
 }

@@ -134,5 +134,5 @@ fn a_delivery_to_a_crashed_node_is_described_instead_of_an_earlier_change() {
     let mut sandbox = troubled(Family::Classic);
     let is_for_node_4 = |message: &Selected| matches!(message, Selected::Message((_, ReplicaId(3), ..)));
     sandbox.use_card(messages(sandbox.sim()).into_iter().find(is_for_node_4).unwrap(), "Deliver");
-    assert_eq!(line_below_headline(&sandbox), "Node 4 is down, so the message is lost.");
+    assert_eq!(line_below_headline(&sandbox), "Node 4 is down, so node 1’s message is lost.");
 }

@@ -18,6 +18,7 @@ mod no_op;
 mod note_moments;
 mod notes;
 mod obstacles;
+mod one_narrator;
 mod options;
 mod paper;
 mod prepared;

@@ -177,7 +177,7 @@ fn a_step_down_is_not_hidden_by_an_older_defeat() {
 fn a_verdict_names_the_effect_that_was_tested() {
     let mut sandbox = Sandbox::committed(Family::Classic);
     sandbox.click("Crash, 1, Force timeout, 3, Deliver all");
-    sandbox.assert_answer(&["Why was node 3 elected?", "would suffice alone to end node 1’s leadership of term 1"]);
+    sandbox.assert_answer(&["Why was node 3 elected?", "the crash of node 1 would suffice to end node 1’s leadership"]);
 }
 
 #[test]

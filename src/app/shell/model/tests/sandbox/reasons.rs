@@ -209,7 +209,7 @@ fn advice_for_a_stuck_run_stays_in_both_views_and_out_of_the_headline() {
     let mut sandbox = Sandbox::committed(Family::Classic);
     for _ in 0..2 {
         sandbox.click("Crash, 2, Crash, 3, Crash, 4");
-        assert_eq!(sandbox.headline(), "New writes cannot commit.");
+        assert_eq!(sandbox.headline(), "Only 2 of the 5 nodes are running.");
         assert_eq!(sandbox.advice(), "Restart one of nodes 2, 3 and 4.");
         sandbox.click("Restart, 2, Restart, 3, Restart, 4");
         assert_eq!(sandbox.advice(), "");

@@ -50,7 +50,7 @@ fn a_retry_is_called_one_on_its_arrow_at_the_client_and_in_the_steps() {
     sandbox.click("Step, Drop all, Crash, 1, Force timeout, 2, Deliver all");
     let has_retry_arrow = (0..200).any(|_| {
         sandbox.visit.send(Effect::Playback(PlaybackMsg::Step { is_event: true }));
-        sandbox.visit.page.scene.as_ref().unwrap().flights.iter().any(|flight| flight.text == "x = 1 (retry)")
+        sandbox.visit.page.scene.as_ref().unwrap().flights.iter().any(|flight| flight.text.name == "x = 1 (retry)")
     });
     assert!(has_retry_arrow);
     assert_eq!(sandbox.receipt(), "x = 1: retrying");

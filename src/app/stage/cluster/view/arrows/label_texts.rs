@@ -1,8 +1,7 @@
-//! The words of a message's label. They come from [`Flight::text`], which has the RPC and its term, such as
-//! `RequestVote t2`. A response has a second line with a check mark or a cross, and its outcome.
+//! The words of a message's label, made from its [`ArrowText`].
 
 use crate::app::stage::cluster::view::lines::wrap;
-use crate::app::stage::cluster::view::messages::{Flight, MessageStyle};
+use crate::app::stage::cluster::view::messages::{ArrowText, Flight, MessageStyle};
 use crate::app::stage::cluster::view::scene::Scene;
 use crate::app::stage::cluster::view::walls::Wall;
 use crate::label;
@@ -33,15 +32,12 @@ impl LabelText {
         {
             return Self { wall: Some(wall), ..Self::default() };
         }
-        let (title, outcome) = flight.text.split_once('\n').unwrap_or((&flight.text, ""));
-        // The mark already shows the entries, which are in brackets, and the sign of the outcome.
-        let [title, outcome] = [title, outcome].map(|text| text.split(" [").next().unwrap_or_default());
-        let is_term = |word: &str| word.strip_prefix(['t', 'e']).is_some_and(|number| number.parse::<u32>().is_ok());
-        let name = title.rsplit_once(' ').filter(|(_, word)| is_term(word)).map_or(title, |(name, _)| name);
+        let ArrowText { name, has_term, outcome } = &flight.text;
         let later_node = scene.nodes.iter().find(|node| node.id == flight.to && node.term > flight.term);
-        let detail = match (outcome.split_once(' '), later_node) {
-            (Some((_sign, outcome)), _) => outcome.to_owned(),
-            _ if name == title => String::new(),
+        // The mark already shows the entries, and the sign of the outcome.
+        let detail = match (outcome.as_ref().filter(|outcome| !outcome.is_range), later_node) {
+            (Some(outcome), _) => outcome.words.clone(),
+            _ if !has_term => String::new(),
             (_, Some(node)) => format!("{} {}", node.term_word, flight.term),
             _ if flight.style == MessageStyle::Heartbeat => label!("arrow-heartbeat"),
             _ => String::new(),

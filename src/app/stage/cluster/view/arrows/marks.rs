@@ -11,6 +11,7 @@ use crate::app::stage::cluster::view::narrated::Emphasis;
 use crate::app::stage::cluster::view::placement::{Point, Rect, TEXT_REM, distance_to_segment};
 use crate::app::stage::cluster::view::space::Space;
 use crate::label;
+use crate::report::rpc::Sign;
 
 /// The size of the marks of routine traffic, relative to the others.
 const ROUTINE_SCALE: f64 = 0.75;
@@ -30,9 +31,11 @@ fn mark_kind(Arrow { flight, emphasis, recedes, .. }: &Arrow) -> Option<MarkKind
         MessageStyle::Heartbeat => MarkKind::Heartbeat,
         MessageStyle::Request => MarkKind::Request,
         // A client may be told that the outcome is unknown, and an imported log may not record it.
-        _ if flight.text.contains("\n✗") => MarkKind::No,
-        _ if flight.text.contains("\n✓") => MarkKind::Yes,
-        _ => return None,
+        _ => match flight.text.outcome.as_ref()?.sign {
+            Sign::No => MarkKind::No,
+            Sign::Yes => MarkKind::Yes,
+            Sign::Unknown => return None,
+        },
     })
 }
 

@@ -70,7 +70,7 @@ pub mod page {
     pub use crate::app::stage::steps::view::list::{ListedStep, StepFilter, listed_steps};
     pub use crate::app::stage::steps::view::moves::{NamedMoves, with_moves};
     pub use crate::app::stage::steps::view::shown::ShownSteps;
-    pub use crate::app::stage::story::view::callout::story_callout;
+    pub use crate::app::stage::story::view::callout::election_callout;
 
     /// The replay of imported logs.
     pub mod logs {

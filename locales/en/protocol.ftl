@@ -365,6 +365,7 @@ node-highest-bid = highest bid: { $price }
 arrow-vote-request = vote for me?
 arrow-vote = vote
 arrow-no-vote = no vote
+arrow-ok = OK
 arrow-snapshot = snapshot
 arrow-previous-entry = Do you have index { $index }, term { $term }?
 arrow-leader-commit = committed up to index { $index }

@@ -40,9 +40,29 @@ election-old-term = Messages from earlier terms no longer count.
 election-won = No other node can win term { $term }.
 election-won-meanwhile = { $node } has won term { $term }.
 election-tour = See what a leader does
-election-select-candidate = Select a candidate to make it time out.
-election-select-crash = Crash it, and elect another.
+election-select-candidate = Make a candidate time out, or select Play and let the random timeouts decide.
+election-select-crash = Select the leader to send heartbeats, or crash it and elect another.
 election-select-restart = Restart a node.
+election-select-leader = Select a leader to make it send heartbeats.
+election-select-heal = Heal the partition.
+election-select-pause = Select Pause to go on by hand.
+election-partition = No message crosses the partition, and nobody is told of it.
+election-heal = Messages get through again, but the lost ones stay lost.
+election-heartbeats = { $node } sends heartbeats, which keep the others from timing out.
+election-heartbeat-received = { $node } follows { $sender }, and resets its timer.
+election-heartbeat-also-received = It follows { $sender }, and resets its timer.
+election-heartbeat-rejected = { $node } rejects { $sender }’s heartbeat, because term { $term } is over.
+election-heartbeat-confirmed = { $node } learns that { $sender } has received its heartbeat.
+election-learns-term = { $node } learns of term { $term }.
+election-candidate-concedes = Term { $term } has a leader, so { $node } gives up its own election.
+election-rivals-conceded = { $nodes } gave up when { $count ->
+        [one] it
+       *[other] they
+    } heard from the leader, because term { $term } can have only one.
+election-drop-heartbeat = { $from }’s heartbeat to { $to } is lost.
+election-drop-response = { $from }’s response to { $to } is lost.
+election-size = { $count } nodes
+election-enter = Step through an election from here
 election-crash = Nobody is told that { $node } has crashed.
 election-crash-with-messages = { $node } has crashed, but the messages that it has sent can still arrive.
 election-drop-harmless = That does no harm, because it could not have changed the result.

@@ -349,6 +349,7 @@ node-highest-bid = 最高出价：{ $price }
 arrow-vote-request = 投我一票？
 arrow-vote = 投票
 arrow-no-vote = 不投票
+arrow-ok = 收到
 arrow-snapshot = 快照
 arrow-previous-entry = 你有索引 { $index }、任期 { $term } 的条目吗？
 arrow-leader-commit = 已提交到索引 { $index }

@@ -62,7 +62,7 @@ await capture();
 frames.at(-1).delay += REST_MS;
 for (const id of CANDIDATES) await recordClick(await centreOf(node(page, id)));
 for (const [from, to] of DELIVERIES) await recordClick(await arrowPoint(page, `from node ${from} to node ${to}`));
-assert.equal(await headline(page), "Node 2 is the leader of term 1.");
+assert.equal(await headline(page), "Node 2 is the leader.");
 frames.at(-1).delay += REST_MS;
 await done();
 await Promise.all([browser.close(), server.close()]);

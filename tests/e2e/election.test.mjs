@@ -2,9 +2,10 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { setTimeout as delay } from "node:timers/promises";
 import { WITH_DRAWING, axeViolations } from "./axe.mjs";
-import { button, headline, moment, node, pass, ready } from "./browser.mjs";
-import { arrowPoint, centreOf, DELIVERY_MS, DEVICES, pointerOf } from "./pointer.mjs";
+import { button, headline, moment, node, pass, position, ready } from "./browser.mjs";
+import { arrowPoint, BETWEEN_PRESSES_MS, centreOf, DELIVERY_MS, DEVICES, pointerOf } from "./pointer.mjs";
 import { setUp } from "./visitor.mjs";
 
 const visit = setUp();
@@ -33,16 +34,16 @@ test("an election is contested with the mouse, undone, shared, and finished by t
   const mouse = await pointerOf(page, DEVICES.laptop);
   await mouse.select(button(page, "Step through an election"), node(page, 2), node(page, 4));
   await deliver(page, mouse, [2, 1], [4, 3], [2, 5]);
-  assert.equal(await headline(page), "Node 2 can still win, but node 4 cannot.");
+  assert.equal(await headline(page), "Node 2 is a candidate with 1 vote.");
   await mouse.select(button(page, "Back"), button(page, "Share"), button(page, "Copy link"));
 
   const friend = await visit(t, await page.evaluate(() => navigator.clipboard.readText()), { ...DEVICES.phone, lessons: true });
-  assert.equal(await headline(friend), "Nodes 2 and 4 can still win. It takes 3 votes.");
+  assert.equal(await headline(friend), "Nodes 2 and 4 are candidates.");
   await deliver(friend, await pointerOf(friend, DEVICES.phone), [4, 5], [5, 4], [3, 4]);
   await friend.reload();
   await ready(friend);
-  assert.equal(await headline(friend), "Node 4 is the leader of term 1.");
-  assert.equal((await steps(friend)).length, 7);
+  assert.equal(await headline(friend), "Node 4 is the leader.");
+  assert.equal(await position(friend), 7);
 });
 
 for (const [name, device] of Object.entries(DEVICES)) {
@@ -51,8 +52,9 @@ for (const [name, device] of Object.entries(DEVICES)) {
     await pointer.drag(await arrow(page, 4, 1), await centreOf(node(page, 1)));
     assert.equal(await currentStep(page), "Node 1 voted for node 4");
     for (const screen of ["election", "sandbox"]) {
-      const step = screen === "election" ? "Node 4 timed out" : "Nodes 2 and 4 timed out";
-      if (screen === "sandbox") await pointer.select(page.getByRole("link", { name: "Open in sandbox" }));
+      const step = screen === "election" ? "Nodes 2 and 4 timed out" : "Node 1 voted for node 4";
+      if (screen === "sandbox" && device.hasTouch) await pointer.select(page.locator(".set-up > .button"));
+      if (screen === "sandbox") await pointer.select(page.getByText("Open in sandbox").locator("visible=true"));
       if (device.hasTouch) {
         await pointer.select(button(page, "All steps"));
         assert.ok(await page.locator(".node-table").isHidden(), "the list takes the place of the table");
@@ -83,7 +85,7 @@ test("a broad finger delivers each arrow of three rivals at its head, beside nod
   }
 });
 
-test("one press too many on the forward button neither leaves the election nor takes the win back", async (t) => {
+test("one press too many on the forward button delivers a heartbeat, and the leader is then seen to work in this run", async (t) => {
   const { page, pointer } = await contest(t, DEVICES.laptop, [3]);
   const forward = button(page, "Deliver the next message");
   const place = await forward.boundingBox();
@@ -93,10 +95,11 @@ test("one press too many on the forward button neither leaves the election nor t
     await pass(page, DELIVERY_MS);
   }
   await page.mouse.click(place.x + place.width / 2, place.y + place.height / 2);
-  assert.equal(await headline(page), "Node 3 is the leader of term 1.");
+  assert.equal(await headline(page), "Node 3 is the leader.");
   assert.deepEqual([await forward.boundingBox(), await page.locator(".forward:focus").count()], [place, 1]);
-  await pointer.select(page.getByRole("link", { name: "See what a leader does" }));
-  await page.waitForURL(/lesson=tour/);
+  await pointer.select(button(page, "See what a leader does"));
+  await pass(page, 5_000);
+  assert.deepEqual([await headline(page), await page.locator(".message[role=button]").count()], ["Node 3 is the leader.", 0]);
 });
 
 test("the keyboard completes an election without losing the focus, and axe finds nothing", async (t) => {
@@ -108,9 +111,9 @@ test("the keyboard completes an election without losing the focus, and axe finds
     await page.locator(`.past-steps li:nth-child(${count})`).waitFor();
     await page.locator(".message:focus").waitFor({ state: "attached" });
   }
-  assert.equal(await headline(page), "Node 3 is the leader of term 1.");
+  assert.equal(await headline(page), "Node 3 is the leader.");
   await page.keyboard.press("Control+z");
-  await page.getByRole("heading", { name: /^Node 3 has 2 of the 3 votes/ }).waitFor();
+  await page.getByRole("heading", { name: "Node 3 is a candidate with 2 votes." }).waitFor();
   await page.locator(".past-steps [aria-current]").press("ArrowDown");
   await page.keyboard.press("Enter");
   await page.locator(".past-steps [aria-current]", { hasText: "Node 3 got node 5’s vote" }).waitFor();
@@ -158,11 +161,11 @@ for (const name of ["laptop", "phone"]) {
     const { page, pointer } = await contest(t, DEVICES[name], [2]);
     await pointer.select(button(page, "Drop"));
     await deliver(page, pointer, [2, 5]);
-    await page.getByText("Node 5 never gets that request.").waitFor();
+    await page.getByText("Node 2’s request to node 5 is lost.").waitFor();
     await pointer.select(button(page, "Crash"), node(page, 2));
     assert.equal(await headline(page), "There is no leader.");
     await pointer.select(button(page, "Restart"));
-    await page.getByText("It remembers term 1 and its vote for itself.").waitFor();
+    await page.getByText("remembers term 1 and its vote for itself.").waitFor();
   });
 }
 
@@ -170,7 +173,7 @@ test("a double click is one timeout, and the keyboard's focus follows each respo
   const page = await visit(t, "?election", DEVICES.laptop);
   await node(page, 1).dblclick();
   await node(page, 2).click();
-  assert.equal((await steps(page)).length, 2);
+  assert.equal(await position(page), 2);
   for (const [from, to] of [[1, 4], [2, 5]]) {
     await page.locator(`.message[data-link="${from}→${to}"]`).press("Enter");
     await page.locator(`.message[data-link="${to}→${from}"]:focus`).waitFor({ state: "attached" });
@@ -178,4 +181,27 @@ test("a double click is one timeout, and the keyboard's focus follows each respo
   await button(page, "Drop").press("Enter");
   await page.locator(".message:focus").press("Enter");
   assert.match(await currentStep(page), /dropped/);
+});
+
+test("a digit moves the focus while a tool is armed, and Enter acts", async (t) => {
+  const page = await visit(t, "?election", DEVICES.laptop);
+  await node(page, 1).press("Enter");
+  await button(page, "Crash").press("Enter");
+  for (const key of ["1", "Enter", "3", "Enter"]) {
+    await page.keyboard.press(key);
+    await pass(page, DELIVERY_MS);
+  }
+  assert.deepEqual((await steps(page)).slice(0, 2), ["Node 3 timed out", "Node 1 crashed"]);
+});
+
+test("two taps that occur close together are one timeout, however late the second is handled", async (t) => {
+  const page = await visit(t, "?election", { ...DEVICES.phone, real: true });
+  const [[x, y], devtools] = await Promise.all([centreOf(node(page, 1)), page.context().newCDPSession(page)]);
+  const startS = Date.now() / 1_000;
+  for (const timestamp of [startS, startS + 0.18]) {
+    await devtools.send("Input.dispatchTouchEvent", { type: "touchStart", touchPoints: [{ x, y }], timestamp });
+    await devtools.send("Input.dispatchTouchEvent", { type: "touchEnd", touchPoints: [], timestamp: timestamp + 0.04 });
+    await delay(BETWEEN_PRESSES_MS);
+  }
+  assert.equal(await position(page), 1);
 });

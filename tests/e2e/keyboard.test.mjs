@@ -59,13 +59,13 @@ test("the keyboard alone follows the tour, steps through an election, shares it 
   const sentences = read("tour").flatMap(({ id }) => chapters[id].says).map((it) => it.replaceAll("*", ""));
   assert.deepEqual(heard.map((it) => it.replaceAll("\u00a0", " ")).filter((it) => sentences.includes(it)), sentences);
 
-  await select(link("Step through an election"), ".by-hand h1", /^When a node times out.*\nSelect .*$/);
-  await select(node(page, 3), "[data-node='3']", /^Node 3 has 1 of the 3 votes.*\n.*\nSelect an arrow.*\nNode 3: “I’ve timed out.*$/);
+  await select(link("Step through an election"), ".by-hand h1", /^These 5 servers.*\nSelect .*$/);
+  await select(node(page, 3), "[data-node='3']", /^Node 3 is a candidate with 1 vote.*\n.*\nSelect an arrow.*\nNode 3: “I’ve timed out.*$/);
   await select(button(page, /from Node 3 to Node 5/), ".message.answer", /^.*\nSelect an arrow to deliver its message\.\nNode 5: “Node 3 gets my vote.*$/);
   // The instruction stays the same, and is not repeated.
-  await press(page, "Enter", ".message.ask", /^Node 3 has 2 of the 3 votes.*\n(?!.*Select).*\nNode 3: “I haven’t won yet.*$/);
+  await press(page, "Enter", ".message.ask", /^Node 3 is a candidate with 2 votes.*\n(?!.*Select).*\nNode 3: “I haven’t won yet.*$/);
   await press(page, "Enter", ".message.answer", /^.*\nNode \d: “Node 3 gets my vote.*$/);
-  await press(page, "Enter", ".message", /^Node 3 is the leader.*\n.*\nCrash it.*\nNode 3: “I’ve won.*$/);
+  await press(page, "Enter", ".message", /^Node 3 is the leader.*\n.*\nNode 3: “I’ve won.*$/);
 
   await select(button(page, "Share"), ".drawer h1");
   await select(button(page, "Copy link"), "button:has-text('Copied')", /^Copied$/);

@@ -21,6 +21,8 @@ test("an action is done by keyboard, and the focus returns to its button", async
   assert.deepEqual([await hint(page), await focused(page)], ["", "Crash"]);
   await page.keyboard.press("Enter");
   await page.keyboard.press("3");
+  assert.match(await focused(page), /^Node 3,/);
+  await page.keyboard.press("Enter");
   assert.match((await names(page))[2], /crashed/);
   assert.equal(await focused(page), "Crash");
 
@@ -28,6 +30,7 @@ test("an action is done by keyboard, and the focus returns to its button", async
   assert.ok(await button(page, "Split").isDisabled());
   await page.keyboard.press("Space");
   await page.keyboard.press("2");
+  await page.keyboard.press("Enter");
   assert.equal(await hint(page), "Selected: nodes 1 and 2.");
   await button(page, "Split").press("Enter");
   assert.equal(await focused(page), "Heal");
@@ -38,7 +41,7 @@ test("the Set up menu skips its hidden entries, and Escape returns to its button
   await button(page, "Set up").press("Enter");
   assert.equal(await focused(page), "PreVote");
   await page.keyboard.press("ArrowUp");
-  assert.equal(await focused(page), "Membership");
+  assert.equal(await focused(page), "Step through an election from here");
   await page.keyboard.press("Escape");
   assert.equal(await page.getByRole("menu").count(), 0);
   assert.ok(await button(page, "Set up").evaluate((it) => it === document.activeElement));

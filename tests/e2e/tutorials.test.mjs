@@ -49,10 +49,10 @@ async function present(page, key = "PageDown") {
   }
 }
 
-test("an election is contested, shared and split [quick]", async (t) => {
+test("an election is contested, finished, shared and split [quick]", async (t) => {
   const page = await visit(t, election.link("the election"), { ...ON_LAPTOP, permissions: ["clipboard-read", "clipboard-write"] });
   const click = await clickerOf(page);
-  await election.shows(page, "These five");
+  await election.shows(page, "There is no leader");
   await click(2, 4);
   await election.shows(page, "Nodes 2 and 4");
   await click([2, 1]);
@@ -68,8 +68,10 @@ test("an election is contested, shared and split [quick]", async (t) => {
   await button(reader, "Back").click();
   assert.deepEqual(await leaders(reader), []);
 
-  await click("Close", "Start again", 1, 2, 3, [1, 4], [2, 5]);
-  await election.shows(page, "Split vote");
+  await click("Close", "See what a leader does");
+  await election.shows(page, "Node 4 gave up");
+  await click("Start again", 1, 2, 3, [1, 4], [2, 5]);
+  await election.shows(page, "The vote is split");
 });
 
 // The second half of this tutorial, Figure 8, is in sandbox.test.mjs.

@@ -48,8 +48,11 @@ export function guardDoubleClicks(root) {
   let previous;
   // Safari reports every click as a mouse's, so the kind of pointer is read when it goes down.
   let isTap = false;
-  addEventListener("pointerdown", ({ pointerType }) => {
+  // When the input occurred. Its handler runs later if the page is still answering the previous one.
+  let downAtMs = 0;
+  addEventListener("pointerdown", ({ pointerType, timeStamp }) => {
     isTap = pointerType === "touch";
+    downAtMs = timeStamp;
   }, true);
 
   /** @param {MouseEvent} event */
@@ -57,11 +60,11 @@ export function guardDoubleClicks(root) {
     // Android also counts two taps on neighbouring controls as a double tap.
     if (!previous || Math.hypot(event.x - previous.x, event.y - previous.y) >= SAME_SPOT_PX) return false;
     // The system counts a mouse's clicks, by the speed that its user has set.
-    const isCounted = event.detail === 2;
-    const isSecondHalf = isTap ? previous.isTap && performance.now() - previous.atMs < (isCounted ? COUNTED_TAP_MS : DOUBLE_TAP_MS) : isCounted;
-    if (!isSecondHalf) return false;
     const { control, meaning } = aimOf(event, root);
-    return control !== previous.control || meaning !== previous.meaning || Boolean(control?.matches(UNREPEATED));
+    const isUnrepeated = Boolean(control?.matches(UNREPEATED));
+    const isCounted = isUnrepeated ? event.detail >= 2 : event.detail === 2;
+    const isSecondHalf = isTap ? previous.isTap && downAtMs - previous.atMs < (isCounted ? COUNTED_TAP_MS : DOUBLE_TAP_MS) : isCounted;
+    return isSecondHalf && (control !== previous.control || meaning !== previous.meaning || isUnrepeated);
   };
 
   /** @param {MouseEvent} event */
@@ -72,7 +75,7 @@ export function guardDoubleClicks(root) {
       event.preventDefault();
       event.stopImmediatePropagation();
     } else if (event.type === "click") {
-      previous = { ...aimOf(event, root), atMs: performance.now(), x: event.x, y: event.y, isTap };
+      previous = { ...aimOf(event, root), atMs: downAtMs, x: event.x, y: event.y, isTap };
     }
   };
   // A list of options opens, and a field takes the focus, as soon as the button goes down.

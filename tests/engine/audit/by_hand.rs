@@ -3,15 +3,14 @@
 //! With three nodes, every state within some moves of the start is visited. Five nodes get random sequences.
 
 use super::elections::{is_hopeless, wins_with_help};
-use super::facts::{Template, has_role, id, leaders, named_nodes, status, term, those};
+use super::facts::{Nodes, Template, has_role, id, leaders, named_nodes, status, term, those};
 use super::headlines;
 use super::report::Report;
 use super::results::Results;
 use super::trials::{deliver, final_leaders};
 use crate::properties::random::Random;
 use crate::seeds::{is_quick, seeds};
-use raftwerk::internal::lesson::story::Vocabulary;
-use raftwerk::internal::page::{election_text, story_callout};
+use raftwerk::internal::page::{election_callout, election_text};
 use raftwerk::internal::report::headline;
 use raftwerk::raft::{AnyKind, MessageSummary, RoleKind, Traffic, Verdict};
 use raftwerk::scenario::Run;
@@ -21,7 +20,7 @@ use std::collections::BTreeSet;
 use std::sync::LazyLock;
 
 /// The number of moves up to which all states are visited: in CI, and with all seeds.
-const QUICK_DEPTH: usize = 5;
+const QUICK_DEPTH: usize = 6;
 const FULL_DEPTH: usize = 7;
 
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -35,16 +34,24 @@ struct Message {
 #[derive(Clone, Copy, Debug, PartialEq)]
 enum Move {
     TimeOut(u8),
+    SendHeartbeats(u8),
     Crash(u8),
     Restart(u8),
     Deliver(Message),
     Drop(Message),
 }
 
+impl Message {
+    fn is_heartbeat(self) -> bool {
+        (self.summary.traffic(), self.summary.verdict) == (Traffic::Heartbeats, Verdict::Request)
+    }
+}
+
 impl Move {
     fn command(self, sim: &Sim) -> Command {
         match self {
             Self::TimeOut(node) => Command::RunNow { event: sim.campaign(id(node)).expect("its timer runs") },
+            Self::SendHeartbeats(node) => Command::RunNow { event: sim.heartbeat(id(node)).expect("it leads") },
             Self::Crash(node) => Command::Crash { replica: id(node), keep_unflushed: false },
             Self::Restart(node) => Command::Restart { replica: id(node), is_wiped: false },
             Self::Deliver(message) => Command::RunNow { event: message.name.into() },
@@ -60,7 +67,7 @@ impl Move {
             (Self::Deliver(one), Self::Deliver(other)) | (Self::Drop(one), Self::Drop(other)) => {
                 (one.from, one.to) == (other.from, other.to)
             }
-            _ => false,
+            _ => self == earlier && matches!(self, Self::SendHeartbeats(_)),
         }
     }
 }
@@ -72,13 +79,13 @@ fn arrows(sim: &Sim) -> Vec<Message> {
         to: key.to.0 + 1,
         summary: flight.message.summary(),
     });
-    messages.filter(|message| message.summary.traffic() == Traffic::Votes).collect()
+    messages.collect()
 }
 
 fn node_moves(sim: &Sim) -> Vec<Move> {
     let moves_of = |node| match status(sim, node).map(|status| status.role) {
         None => vec![Move::Restart(node)],
-        Some(RoleKind::Leader) => vec![Move::Crash(node)],
+        Some(RoleKind::Leader) => vec![Move::SendHeartbeats(node), Move::Crash(node)],
         Some(_) => vec![Move::TimeOut(node), Move::Crash(node)],
     };
     (1..=sim.replicas()).flat_map(moves_of).collect()
@@ -89,6 +96,7 @@ struct Claim<'a> {
     before: &'a Sim,
     sim: &'a Sim,
     made: Move,
+    conceders: &'a Nodes,
     parts: Vec<String>,
 }
 
@@ -174,12 +182,21 @@ impl Claim<'_> {
             && term(self.sim, node) == self.parts.get(1).map_or(0, |_| self.term(1))
     }
 
+    /// Whether the first node has received a heartbeat from the second, and has answered it like this.
+    fn has_answered_heartbeat(&self, verdict: Verdict) -> bool {
+        self.is_delivery(0, 1)
+            && self.message().is_some_and(Message::is_heartbeat)
+            && self.response().is_some_and(|response| response.summary.verdict == verdict)
+    }
+
     fn is_counted(&self, verdict: Verdict) -> bool {
         let tally = self.sim.votes(id(self.node(0))).unwrap_or_default();
         let voters = if verdict == Verdict::Granted { tally.granted } else { tally.refused };
         self.is_delivery(0, 1) && voters.contains(id(self.node(1)))
     }
 }
+
+const CONCESSION: &str = "{nodes} gave up when (?:it|they) heard from the leader, because term {n} can have only one";
 
 type Check = fn(&Claim<'_>) -> bool;
 
@@ -203,13 +220,16 @@ const SENTENCES: &[(&str, Check)] = &[
     ("{nodes} remembers term {n} and its vote for {nodes}, so it cannot vote for another", |it| {
         it.has_restarted_with(Some(it.node(2)))
     }),
-    ("{nodes}’s (request to|vote for|refusal to) {nodes} is lost", |it| {
-        let verdict = match it.parts[1].as_str() {
-            "request to" => Verdict::Request,
-            "vote for" => Verdict::Granted,
-            _ => Verdict::Refused,
+    ("{nodes}’s (request to|vote for|refusal to|heartbeat to|response to) {nodes} is lost", |it| {
+        let Move::Drop(lost) = it.made else { return false };
+        let words = match lost.summary.verdict {
+            _ if lost.is_heartbeat() => "heartbeat to",
+            Verdict::Request => "request to",
+            Verdict::Granted => "vote for",
+            Verdict::Refused => "refusal to",
+            _ => "response to",
         };
-        matches!(it.made, Move::Drop(lost) if (lost.from, lost.to, lost.summary.verdict) == (it.node(0), it.node(2), verdict))
+        (lost.from, lost.to, words) == (it.node(0), it.node(2), &it.parts[1])
     }),
     ("That does no harm, because it could not have changed the result", |it| {
         it.if_delivered().is_some_and(|sim| final_leaders(sim) == final_leaders(it.sim.clone()))
@@ -257,7 +277,44 @@ const SENTENCES: &[(&str, Check)] = &[
     }),
     ("{nodes} sees a later term, so it steps down", |it| it.has_left(RoleKind::Leader)),
     ("{nodes} sees a later term, so it gives up its own election", |it| it.has_left(RoleKind::Candidate)),
-    ("{nodes} is now in term {n}", |it| it.has_left(RoleKind::Follower) && term(it.sim, it.node(0)) == it.term(1)),
+    ("Term {n} has a leader, so {nodes} gives up its own election", |it| {
+        let node = it.node(1);
+        has_role(it.before, node, RoleKind::Candidate)
+            && has_role(it.sim, node, RoleKind::Follower)
+            && it.message().is_some_and(|message| message.is_heartbeat() && message.summary.epoch == it.term(0))
+            && term(it.before, node) == it.term(0)
+    }),
+    ("{nodes} sends heartbeats, which keep the others from timing out", |it| {
+        it.made == Move::SendHeartbeats(it.node(0)) && arrows(it.sim).len() > arrows(it.before).len()
+    }),
+    ("{nodes} follows {nodes}, and resets its timer", |it| {
+        let node = id(it.node(0));
+        it.has_answered_heartbeat(Verdict::Acknowledged)
+            && it.sim.status(node).and_then(|status| status.leader) == Some(id(it.node(1)))
+            && it.sim.campaign(node) != it.before.campaign(node)
+    }),
+    ("It follows {nodes}, and resets its timer", |it| {
+        let Some(heartbeat) = it.message().filter(|message| message.is_heartbeat()) else { return false };
+        let node = id(heartbeat.to);
+        it.sim.status(node).and_then(|status| status.leader) == Some(id(it.node(0)))
+            && it.sim.campaign(node) != it.before.campaign(node)
+    }),
+    ("{nodes} rejects {nodes}’s heartbeat, because term {n} is over", |it| {
+        it.has_answered_heartbeat(Verdict::Refused)
+            && it.message().is_some_and(|heartbeat| heartbeat.summary.epoch == it.term(2))
+            && it.term(2) < term(it.before, it.node(0))
+    }),
+    ("{nodes} learns that {nodes} has received its heartbeat", |it| {
+        it.is_delivery(0, 1)
+            && leaders(it.sim).contains(&it.node(0))
+            && it.message().is_some_and(|response| response.summary.verdict == Verdict::Acknowledged)
+    }),
+    ("This rejection answers an earlier request of {nodes}, so it changes nothing", |it| {
+        it.message().is_some_and(|response| (response.to, response.summary.verdict) == (it.node(0), Verdict::Refused))
+            && it.has_changed_nothing()
+    }),
+    (CONCESSION, |it| named_nodes(&it.parts[0]) == *it.conceders && !it.conceders.is_empty()),
+    ("{nodes} learns of term {n}", |it| it.has_left(RoleKind::Follower) && term(it.sim, it.node(0)) == it.term(1)),
     ("{nodes} receives a vote from {nodes}", |it| it.is_counted(Verdict::Granted)),
     ("{nodes} receives a rejection from {nodes}", |it| it.is_counted(Verdict::Refused)),
     ("No other node can win term {n}", |it| it.message().is_some_and(|vote| it.has_won(vote.to, it.term(0)))),
@@ -270,6 +327,8 @@ struct Visit {
     session: Session,
     results: Results,
     last_move: Option<Move>,
+    /// The followers whose last campaign was ended by a heartbeat of its own term, which they are still in.
+    conceders: Nodes,
     text: String,
     callout: Option<String>,
 }
@@ -277,7 +336,14 @@ struct Visit {
 impl Visit {
     fn new(replicas: u8) -> Self {
         let session = Session::from_run(Run::newcomer().resized(replicas)).expect("the run opens");
-        Self { results: Results::new(&session), session, last_move: None, text: String::new(), callout: None }
+        Self {
+            results: Results::new(&session),
+            session,
+            last_move: None,
+            conceders: Nodes::new(),
+            text: String::new(),
+            callout: None,
+        }
     }
 
     /// Makes a move, and checks what the page says then.
@@ -287,9 +353,10 @@ impl Visit {
         let (before, mut session, mut results) = (self.session.sim(), self.session.clone(), self.results.clone());
         session.act(made.command(before)).expect("the move is possible");
         results.observe(&session);
-        let (sim, shown, statement) = (session.sim(), election_text(&session), headline(&session));
+        let (sim, shown, statement) =
+            (session.sim(), election_text(&session, /* is_playing */ false), headline(&session));
         let text = format!("{} {} {}", shown.headline, shown.explanation, shown.instruction);
-        let callout = story_callout(&session, Vocabulary::Terms).map(|callout| callout.quotation());
+        let callout = election_callout(&session).map(|callout| callout.quotation());
         let mut require = |holds: bool, fault: &str| {
             if !holds {
                 report.fault(&session, fault.to_owned(), || format!("{made:?}: {text} {callout:?}"));
@@ -315,7 +382,18 @@ impl Visit {
             "the instruction cannot succeed",
         );
         let quotation = callout.clone().unwrap_or_default();
-        let claim = |parts| Claim { before, sim, made, parts };
+        let conceders = those(sim, |node| {
+            let has_conceded = has_role(before, node, RoleKind::Candidate) || self.conceders.contains(&node);
+            has_conceded && has_role(sim, node, RoleKind::Follower) && term(before, node) == term(sim, node)
+        });
+        let newest_term = leaders(sim).into_iter().map(|leader| term(sim, leader)).max();
+        let rivals = those(sim, |node| conceders.contains(&node) && Some(term(sim, node)) == newest_term);
+        let is_over = matches!(made, Move::Deliver(_)) && arrows(sim).is_empty() && text.contains(" leader.");
+        require(
+            !is_over || rivals.is_empty() || text.contains("gave up") || changes_office,
+            "the end of the election is not explained",
+        );
+        let claim = |parts| Claim { before, sim, made, conceders: &rivals, parts };
         let steps_down = matches!(made, Move::Deliver(_)) && !leaders(before).is_subset(&leaders(sim));
         require(
             quotation.contains("gets my vote") == claim(Vec::new()).vote_and_result().is_some()
@@ -340,7 +418,7 @@ impl Visit {
         if report.is_new(format!("{} {} {reason}", describe(sim, &[1, 2, 3, 4, 5]), shown.headline)) {
             headlines::audit(&session, &results, report);
         }
-        Self { session, results, last_move: Some(made), text, callout }
+        Self { session, results, last_move: Some(made), conceders, text, callout }
     }
 }
 
@@ -398,7 +476,7 @@ fn the_text_is_true_and_moves_on_in_random_elections_of_five_nodes() {
     let mut report = Report::default();
     for seed in seeds(200) {
         let (mut random, mut visit) = (Random::new(seed), Visit::new(5));
-        for _ in 0..50 {
+        for _ in 0..70 {
             let (arrows, node_moves) = (arrows(visit.session.sim()), node_moves(visit.session.sim()));
             let choice_count = random.pick(&[6, 20]);
             let made = match random.below(choice_count) {

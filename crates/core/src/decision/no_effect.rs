@@ -5,7 +5,7 @@ use super::event::Event;
 use super::replay::Replay;
 use crate::raft::checks::{RuleName, ValueName};
 use crate::raft::{
-    AnyKind, Ballot, MessageSummary, NoteCategory, Replica, ReplicaId, RoleKind, Traffic, Variant, Verdict,
+    AnyKind, Ballot, MessageSummary, NoteCategory, Replica, ReplicaId, RoleKind, Rpc, Traffic, Variant, Verdict,
 };
 use crate::session::Session;
 use crate::sim::{FlightName, HandledInput, Sim, TraceEvent, TraceEventKind, notes_of};
@@ -115,6 +115,7 @@ impl NoEffect {
             (Traffic::Votes, _) if repeats_vote(&input.before, trace) => Self::RepeatedVote,
             (Traffic::Votes, _) if !is_counted => Self::NotAwaited,
             (_, Verdict::Refused) if is_leader => Self::OutdatedRejection,
+            _ if !is_leader && message.kind.rpc() == Some(Rpc::AppendEntries) => Self::NoLongerLeader,
             (Traffic::Heartbeats, _) => return None,
             _ => Self::NothingNew,
         })

@@ -5,7 +5,7 @@
 
 use super::candidate_status::{CandidateStatus, candidate_status, wins_by_delivery};
 use crate::explain::{Campaign, is_split_vote};
-use crate::raft::{ReplicaId, RoleCause};
+use crate::raft::{ReplicaId, ReplicaSet, RoleCause, RoleKind};
 use crate::session::Session;
 use crate::sim::{Command, Mark, MarkKind, TraceEvent, TraceEventKind, command_of, notes_of};
 use std::ops::RangeInclusive;
@@ -194,4 +194,20 @@ pub fn vacant_terms(session: &Session, terms: RangeInclusive<u32>, end: u64) -> 
         }
     }
     stretches
+}
+
+/// The followers that were candidates in the leader's term until they heard from it.
+#[must_use]
+pub fn conceded_rivals(session: &Session) -> ReplicaSet {
+    let Some((leader, term)) = session.leader() else { return ReplicaSet::default() };
+    let became = |role| MarkKind::Became { role, epoch: term };
+    let has_conceded = |&node: &ReplicaId| {
+        let mut marks = session.past_marks().iter().rev().filter(|mark| mark.replica == node && changes_role(mark));
+        let Some((concession, campaign)) = marks.next().zip(marks.next()) else { return false };
+        (concession.kind, campaign.kind) == (became(RoleKind::Follower), became(RoleKind::Candidate))
+            && session
+                .after_step(concession.step)
+                .is_some_and(|sim| sim.status(node).and_then(|status| status.leader) == Some(leader))
+    };
+    session.sim().ids().filter(has_conceded).collect()
 }

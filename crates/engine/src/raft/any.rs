@@ -182,6 +182,15 @@ impl ProtocolSettings {
         matches!(self, Self::KRaft(settings) if settings.auto_join)
     }
 
+    /// Whether the nodes take snapshots by themselves.
+    #[must_use]
+    pub const fn takes_snapshots(&self) -> bool {
+        match self {
+            Self::KRaft(settings) => settings.snapshot_every > 0,
+            Self::Classic(settings) => settings.snapshot_every > 0,
+        }
+    }
+
     /// Whether reads use leader leases, which assume bounded clock drift.
     #[must_use]
     pub fn has_leases(&self) -> bool {

@@ -164,7 +164,7 @@ impl Page {
         if !self.context().offers_actions() {
             self.toolbar.cancel();
         }
-        self.move_election_to_sandbox_if_needed(environment);
+        self.sync_election(environment);
         lessons::sync_assigned_student(self, environment);
         self.sync_panel_forms(environment);
         self.sync_state_editor(environment);

@@ -7,7 +7,7 @@ use super::worker::jobs;
 use crate::app::common::model::environment::PageEnvironment;
 use crate::app::common::model::fields::Fields;
 use crate::app::common::model::preferences::Preference;
-use crate::app::stage::election::model::{ElectionInput, restart};
+use crate::app::stage::election;
 use crate::app::stage::playback::model::next_task::TaskGoal;
 use crate::app::stage::playback::model::player::PlaybackMsg;
 use crate::app::stage::playback::model::round::Round;
@@ -35,16 +35,13 @@ impl Page {
         effects.into_iter().for_each(|effect| self.apply(effect, environment));
     }
 
-    /// Applies one effect. In an [election by hand](crate::app::stage::election), some effects are moves of that
-    /// election instead.
+    /// Applies one effect. In an [election by hand](crate::app::stage::election), some effects mean another.
     pub(super) fn apply(&mut self, effect: Effect, environment: &mut dyn PageEnvironment) {
-        if let Some(election_move) = self
-            .session()
-            .and(self.runs.election())
-            .and_then(|session| ElectionInput::of(&effect, session, self.toolbar.tool()))
-        {
-            return self.apply_move(election_move, environment);
-        }
+        let effect = match self.session().and(self.runs.election()) {
+            Some(session) => election::model::meaning(effect, session, self.toolbar.tool()),
+            None => Some(effect),
+        };
+        let Some(effect) = effect else { return };
         // After an action on the run, Ctrl+Z undoes that action, even if the walkthrough editor is open.
         self.documents.undo_targets_run |= matches!(effect, Effect::Perform(_) | Effect::Toolbar(_));
         self.view_state.explained.take_if(|_| !matches!(effect, Effect::View(ViewMsg::Explain(_))));
@@ -81,7 +78,7 @@ impl Page {
             Effect::GoToChapter(index) => self.control().go_to_chapter(index),
             Effect::StartFollowUp => self.control().start_follow_up(),
             Effect::Bid(bidder, node) => self.control().place_bid(bidder, node, environment),
-            Effect::RestartElection => self.edit_election(restart, environment),
+            Effect::Election(msg) => self.update_election(msg, environment),
             Effect::PlayBeats => self.control().play_beats(),
             Effect::SkipBeats => self.control().seek_to_chapter(),
             Effect::AskLive => {

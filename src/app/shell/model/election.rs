@@ -1,17 +1,24 @@
-//! Connects the [election by hand](crate::app::stage::election) to the page. On that screen time stands still, and the
-//! user fires the timeouts and delivers the messages. This file opens it, applies the user's moves, and hands its run
-//! over to the sandbox.
+//! Puts an [election by hand](crate::app::stage::election) on the stage, and moves its run to and from the sandbox.
 
 use super::page::Page;
 use super::places::SetAside;
 use crate::app::common::model::environment::PageEnvironment;
-use crate::app::stage::cluster::model::actions::commands;
-use crate::app::stage::election::model::{ElectionInput, can_undo, is_by_hand, undo};
+use crate::app::common::model::route::{Route, Subject};
+use crate::app::stage::election::model::{can_show, election_fragment};
 use crate::app::stage::playback::model::player::PlaybackMsg;
-use crate::app::stage::run::model::control::RunControl;
+use crate::app::stage::run::model::effect::ElectionMsg;
 use crate::app::stage::run::model::view_state::Overlay;
+use crate::document::input::single_run;
+use crate::scenario::Run;
 use crate::session::{BRANCHES_MAX, Session};
 use crate::text::Notice;
+
+/// The election in a URL fragment, or a new one if that is empty. `None` if only the sandbox can show the fragment, or
+/// say what is wrong with it.
+pub(super) fn linked_election(fragment: &str) -> Option<Session> {
+    let run = if fragment.is_empty() { Run::newcomer() } else { single_run(fragment).filter(can_show)? };
+    Session::from_run(run).ok().filter(|session| session.difference().is_none())
+}
 
 impl Page {
     /// Shows an election. The sandbox and any lesson are [set aside](SetAside) until the user returns to them.
@@ -25,54 +32,78 @@ impl Page {
         self.set_sandbox_aside();
         self.clear_stage(environment);
         self.runs.visit_election(session);
-        // This screen always has the simple view, never the detailed protocol view.
-        (self.view_state.is_protocol_view, self.notice) = (false, None);
-        self.save_run(environment);
-    }
-
-    pub(super) fn apply_move(&mut self, election_move: ElectionInput, environment: &mut dyn PageEnvironment) {
-        let Some(session) = self.runs.session_mut() else { return };
-        match election_move {
-            ElectionInput::Act(action) => {
-                let commands = commands(session, action);
-                self.branch_silently(|control| control.perform_actions(commands, environment));
-            }
-            ElectionInput::UseToolbar(msg) => self.branch_silently(|control| control.update_toolbar(msg, environment)),
-            ElectionInput::GoTo(position) => {
-                self.control().update_playback(PlaybackMsg::GoToStep(position), environment);
-            }
-            ElectionInput::Undo if can_undo(session) => self.edit_election(undo, environment),
-            ElectionInput::Undo => self.notice = Some(Notice::NothingToUndo { has_previous_run: false }),
-            ElectionInput::Nothing => {}
-        }
-    }
-
-    /// This screen has no list of branches, so a move neither announces a new one nor stops at their limit.
-    fn branch_silently(&mut self, make_move: impl FnOnce(&mut RunControl<'_>)) {
-        if let Some(session) = self.runs.session_mut().filter(|session| session.branches().len() == BRANCHES_MAX) {
-            session.forget_others();
-        }
-        make_move(&mut self.control());
-        self.notice.take_if(|notice| matches!(notice, Notice::OtherFuture(_)));
-    }
-
-    pub(super) fn edit_election(&mut self, edit: fn(&mut Session), environment: &mut dyn PageEnvironment) {
-        self.playback.end_watching();
-        self.toolbar.cancel();
-        self.runs.session_mut().into_iter().for_each(edit);
+        // This screen has the simple view, and draws every message.
+        (self.view_state.is_protocol_view, self.view_state.hidden_traffic) = Default::default();
         self.notice = None;
         self.save_run(environment);
     }
 
-    /// Continues the election in the sandbox if it needs controls that its own screen lacks: for example, because an
-    /// embedding page has started playback, or a search has opened a panel.
-    pub(super) fn move_election_to_sandbox_if_needed(&mut self, environment: &mut dyn PageEnvironment) {
+    pub(super) fn update_election(&mut self, msg: ElectionMsg, environment: &mut dyn PageEnvironment) {
+        let Some(session) = self.runs.session_mut() else { return };
+        match msg {
+            ElectionMsg::Enter => {
+                let session = session.clone();
+                self.replace_with_election(session, environment);
+            }
+            ElectionMsg::Begin(node_count) => {
+                let session = Session::from_run(Run::newcomer().resized(node_count)).expect("the cluster is valid");
+                self.replace_with_election(session, environment);
+            }
+            ElectionMsg::StartAgain => {
+                // *Undo* returns to this moment.
+                session.mark_place();
+                self.playback.update(PlaybackMsg::GoToStep(0), session);
+                session.forget_ahead();
+                self.finish_going_back(environment);
+            }
+            ElectionMsg::GoBack if session.position() > 0 => {
+                let is_last_step = !session.has_future();
+                session.undo_with(|session| {
+                    let is_event =
+                        session.past_commands().last().is_some_and(|placed| placed.step + 1 == session.position());
+                    self.playback.update(PlaybackMsg::Back { is_event }, session);
+                    if is_last_step {
+                        session.forget_ahead();
+                    }
+                });
+                self.finish_going_back(environment);
+            }
+            ElectionMsg::GoBack => self.notice = Some(Notice::NothingToUndo { has_previous_run: false }),
+            ElectionMsg::OpenInSandbox => {
+                self.runs.count_replacement();
+                self.move_election_to_sandbox(environment);
+            }
+        }
+    }
+
+    /// Shows an election that no link has led to. It gets its own entry in the browser's history.
+    fn replace_with_election(&mut self, session: Session, environment: &mut dyn PageEnvironment) {
+        let route =
+            Route { fragment: election_fragment(&session.run()), ..self.runs.route.to_subject(Subject::Election) };
+        self.save_run(environment);
+        self.begin_election(session, environment);
+        self.runs.route = route;
+        self.runs.count_replacement();
+    }
+
+    fn finish_going_back(&mut self, environment: &mut dyn PageEnvironment) {
+        self.playback.end_watching();
+        self.toolbar.cancel();
+        self.notice = None;
+        self.save_run(environment);
+    }
+
+    /// Continues the election in the sandbox if it needs what its own screen lacks: for example, because an embedding
+    /// page has paused a node, or a search has opened a panel.
+    pub(super) fn sync_election(&mut self, environment: &mut dyn PageEnvironment) {
         let Some(session) = self.runs.election().filter(|_| self.session().is_some()) else { return };
         let has_panel = !matches!(self.view_state.run_panel(), Overlay::None | Overlay::Share);
-        let is_protocol_view = self.view_state.is_protocol_view;
-        let is_playing = self.playback.is_active() && self.playback.watched_moment().is_none();
-        if has_panel || is_protocol_view || is_playing || !is_by_hand(&session.run()) {
+        if has_panel || self.view_state.is_protocol_view || self.compared_run.is_some() || !can_show(&session.run()) {
             self.move_election_to_sandbox(environment);
+        } else if let Some(session) = self.runs.session_mut().filter(|session| session.branches().len() == BRANCHES_MAX)
+        {
+            // This screen has no list in which the user could remove a branch.
+            session.forget_others();
         }
     }
 

@@ -70,8 +70,8 @@ impl Page {
 
     /// The link that the *Share* panel offers.
     pub(crate) fn sharing(&self) -> Option<Sharing> {
-        let (sharing, session) = (self.shareable()?.sharing(&self.panels.fields), self.session()?);
-        Some(if self.runs.election().is_some() { sharing.for_manual_election(session) } else { sharing })
+        let sharing = self.shareable()?.sharing(&self.panels.fields);
+        Some(if self.runs.election().is_some() { sharing.for_manual_election() } else { sharing })
     }
 
     /// Applies the parameters of the URL. A shared run that names no view opens in the simple view.

@@ -50,10 +50,6 @@ pub fn key_message(page: &Page, key: Key) -> Option<PageMsg> {
     Some(match key {
         _ if page.current_place() == Place::Practice => return None,
         Key::Help => Effect::Toggle(Overlay::Screen(Screen::Help)).into(),
-        // In an election that the user runs by hand, there is no playback, so the key advances by one event.
-        Key::Playback(PlaybackMsg::PlayPause) if screen.is_none() && page.runs.election().is_some() => {
-            Effect::Playback(PlaybackMsg::Step { is_event: true }).into()
-        }
         Key::Playback(PlaybackMsg::Step { .. }) if page.context().hides_transport() => {
             shortcut(page, Shortcut::Page(true))?
         }
@@ -66,9 +62,8 @@ pub fn key_message(page: &Page, key: Key) -> Option<PageMsg> {
         }
         Key::ToggleProse if page.preferences.is_presenting && !is_run_covered(page) => Effect::ToggleProse.into(),
         Key::Enter if is_picking_nodes => Effect::Toolbar(ToolbarMsg::Split).into(),
-        Key::Shortcut(Shortcut::Digit(index)) if is_picking_nodes => {
-            Effect::Toolbar(ToolbarMsg::Pick(page.session()?.sim().ids().nth(index)?)).into()
-        }
+        // A digit moves the focus to a node, as it does without a tool.
+        Key::Shortcut(Shortcut::Digit(_)) if is_picking_nodes => return None,
         Key::Shortcut(Shortcut::Escape)
             if matches!(page.view_state.overlay(), Overlay::Why | Overlay::NextLeader) && !is_picking_nodes =>
         {

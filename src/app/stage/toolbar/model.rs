@@ -4,11 +4,12 @@
 use crate::app::stage::cluster::model::actions::heal_all;
 use crate::app::stage::cluster::view::scene::node_label;
 use crate::app::stage::run::model::context::RunContext;
-use crate::app::stage::run::model::effect::Effect;
+use crate::app::stage::run::model::effect::{Effect, ElectionMsg};
 use crate::app::stage::run::model::toolbar::{NodeTool, ToolbarMsg};
 use crate::label;
 use crate::lesson::challenge::Tool;
 use crate::outcome::contest::node_to_crash_for_tie;
+use crate::session::Session;
 use crate::sim::Sim;
 
 const SANDBOX_TOOLS: [Tool; 6] = [Tool::Timeout, Tool::Write, Tool::Read, Tool::Crash, Tool::Restart, Tool::Partition];
@@ -98,10 +99,29 @@ pub fn buttons(context: RunContext<'_>, sim: &Sim) -> Vec<ToolButton> {
     }
     let (text, effect) = (label!("toolbar-add-node"), Effect::Toolbar(ToolbarMsg::AddNode));
     let add_node = ToolButton { name: "add-node", text, effect, fold: Some(Fold::OnTablet) };
-    // Here, *Heal* also removes the blocks on links.
-    let sandbox_button =
-        |tool| if tool == Tool::Partition && !heal_all(sim).is_empty() { heal_button() } else { button(tool, sim) };
-    SANDBOX_TOOLS.into_iter().map(sandbox_button).chain([add_node]).collect()
+    SANDBOX_TOOLS.into_iter().map(|tool| sandbox_button(tool, sim)).chain([add_node]).collect()
+}
+
+/// Outside a task, *Heal* also removes the blocks on links.
+fn sandbox_button(tool: Tool, sim: &Sim) -> ToolButton {
+    if tool == Tool::Partition && !heal_all(sim).is_empty() { heal_button() } else { button(tool, sim) }
+}
+
+/// The buttons of an [election by hand](crate::app::stage::election). It offers no fault before something has happened.
+pub fn election_buttons(session: &Session) -> Vec<ToolButton> {
+    let folding_button =
+        |name, text, msg, fold| ToolButton { name, text, effect: Effect::Election(msg), fold: Some(fold) };
+    let to_sandbox =
+        folding_button("sandbox", label!("page-open-in-sandbox"), ElectionMsg::OpenInSandbox, Fold::OnTablet);
+    if session.begun() == 0 {
+        return vec![to_sandbox];
+    }
+    let effect = Effect::Toolbar(ToolbarMsg::Use(NodeTool::Drop));
+    let drop_button = ToolButton { name: "drop", text: label!("action-drop"), effect, fold: None };
+    let node_buttons = [Tool::Crash, Tool::Restart, Tool::Partition]
+        .map(|tool| ToolButton { fold: None, ..sandbox_button(tool, session.sim()) });
+    let start_again = folding_button("start-again", label!("election-restart"), ElectionMsg::StartAgain, Fold::OnPhone);
+    [drop_button].into_iter().chain(node_buttons).chain([start_again, to_sandbox]).collect()
 }
 
 /// While *Force timeout* waits for its node: the ways to force several timeouts at once. A challenge has none.

@@ -11,7 +11,7 @@ use super::stopped::StoppedExecutor;
 use super::{Member, Sim, SimRaftClient};
 use crate::raft::{
     AnyReplica, CompletedTask, Entry, Failure, LocalClock, Log, RaftClient, Replica, ReplicaId, ShutdownOutcome,
-    SnapshotContents, Status, TRAFFIC_CATEGORIES, TimerTable, Voters, Votes,
+    SnapshotContents, Status, TRAFFIC_CATEGORIES, TimerKind, TimerTable, Voters, Votes,
 };
 use crate::sim::clients::{ClientState, PendingRequests};
 use crate::sim::command::{EventName, Groups};
@@ -113,6 +113,15 @@ impl Sim {
         let timer = self.replica(replica)?.campaigns_on()?;
         let (timers, _) = self.timers(replica)?;
         Some(EventName::Timer { replica, timer, number: timers.get(timer).number })
+    }
+
+    /// The pending event in which a Raft leader sends its next heartbeats.
+    #[must_use]
+    pub fn heartbeat(&self, replica: ReplicaId) -> Option<EventName> {
+        self.pending().into_iter().map(|event| event.name).find(|name| {
+            matches!(name, EventName::Timer { timer, .. } if timer.kind == TimerKind::Heartbeat)
+                && name.place() == replica
+        })
     }
 
     /// The number of messages sent so far, indexed by [`Traffic`](crate::raft::Traffic) category.

@@ -7,7 +7,7 @@ use crate::app::common::model::fields::Fields;
 use crate::app::common::model::route::{
     BEAT, COMPARE, LessonLink, NODE, PANEL, Parameters, Route, SIDE_NAMES, Subject, TASKS, WHY,
 };
-use crate::app::stage::election::model::{election_fragment, is_by_hand};
+use crate::app::stage::election::model::{can_show, election_fragment};
 use crate::app::stage::playback::model::moment::ExactMoment;
 use crate::app::stage::run::model::comparison::{ComparedRun, ComparisonTarget};
 use crate::app::stage::run::model::context::RunContext;
@@ -107,15 +107,15 @@ impl Sharing {
         }
     }
 
-    /// Makes a link to a run open on the screen on which the user holds an election by hand. The start of that election
-    /// needs no fragment. A run with a question still opens in the sandbox.
+    /// Makes a link to a run open on the screen on which the user holds an election by hand. A run with a question still opens in the sandbox.
     #[must_use]
-    pub fn for_manual_election(mut self, session: &Session) -> Self {
+    pub fn for_manual_election(mut self) -> Self {
         if self.target().is_run()
-            && Run::from_link(&self.route.fragment).is_ok_and(|run| run.as_ref().is_some_and(is_by_hand))
+            && let Some(run) = Run::from_link(&self.route.fragment).ok().flatten().filter(can_show)
         {
-            let fragment = if self.target() == Target::Start { String::new() } else { election_fragment(session) };
-            self.route = Route { fragment, ..Subject::Election.into() };
+            // An election begins without its moves.
+            let run = if self.target() == Target::Start { run.at_start(run.seed) } else { run };
+            self.route = Route { fragment: election_fragment(&run), ..Subject::Election.into() };
         }
         self
     }

@@ -102,7 +102,7 @@ impl App {
         let route = self.route();
         let election = self.page.runs.election().filter(|_| route.subject == Subject::Election);
         if let Some(session) = election {
-            let fragment = self.watched_link().unwrap_or_else(|| election_fragment(session));
+            let fragment = self.watched_link().unwrap_or_else(|| election_fragment(&session.run()));
             let address = Route { fragment, ..route.clone() };
             return Entry { address, route, needs_address: true, ..Entry::default() };
         }

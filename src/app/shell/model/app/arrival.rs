@@ -18,14 +18,15 @@ use crate::app::places::assignments::model::pages::AssignmentPage;
 use crate::app::places::practice::model::Request;
 use crate::app::places::what_if::model::proposal::Proposal;
 use crate::app::places::what_if::model::state::WhatIfMsg;
+use crate::app::shell::model::election::linked_election;
 use crate::app::shell::model::lessons::resume_goal;
 use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::model::places::{NavigationMsg, Place};
-use crate::app::stage::election::model as election;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::lesson_player::LessonMsg;
 use crate::app::stage::run::model::view_state::Overlay;
 use crate::app::stage::saved_runs::model::current::RunsMsg;
+use crate::app::stage::saved_runs::model::election_note::with_kept_note;
 use crate::lesson::StudentResponse;
 use crate::lesson::walkthrough::Step;
 use crate::practice::Kind;
@@ -41,7 +42,7 @@ fn election_of_route(route: &mut Route) -> Option<Session> {
     if route.subject != Subject::Election {
         return None;
     }
-    let session = election::open(&route.fragment);
+    let session = linked_election(&route.fragment);
     if session.is_none() {
         route.subject = Subject::Sandbox;
     }
@@ -62,7 +63,7 @@ impl App {
         } else if let Some(session) = election_of_route(&mut route) {
             self.page.runs.route.clear();
             self.start_simulator_once();
-            self.open_election(session, route);
+            self.open_election(session, route, RouteCause::Load);
         } else {
             self.start_simulator_once();
             self.restore_view(&route);
@@ -154,7 +155,7 @@ impl App {
         self.page.save_run(&mut self.environment);
         self.navigate(NavigationMsg::Show(None));
         if let Some(session) = election_of_route(&mut route) {
-            return self.open_election(session, route);
+            return self.open_election(session, route, cause);
         }
         let is_shown = self.subject_on_stage() == route.subject && self.page.runs.route.fragment == route.fragment;
         match &route.subject {
@@ -187,7 +188,8 @@ impl App {
             && (course.name(), course.variant()) == (&link.name, start.variant)
     }
 
-    fn open_election(&mut self, session: Session, route: Route) {
+    fn open_election(&mut self, session: Session, route: Route, cause: RouteCause) {
+        let session = if cause == RouteCause::Link { session } else { with_kept_note(session, &self.environment) };
         self.page.begin_election(session, &mut self.environment);
         self.page.runs.route = route.clone();
         self.page.synchronise(&mut self.environment);

@@ -123,7 +123,7 @@ impl App {
         let mut route = Route { screen: None, rule_change: Parameters::default(), ..self.route() };
         route.other_parameters.take("embed");
         if let Some(session) = self.page.runs.election() {
-            return Route { fragment: election_fragment(session), ..route };
+            return Route { fragment: election_fragment(&session.run()), ..route };
         }
         let fragment = match self.page.walkthrough() {
             Some(walkthrough) if route.fragment.is_empty() => walkthrough.link().ok(),

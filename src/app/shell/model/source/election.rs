@@ -1,24 +1,21 @@
-//! Supplies what the page shows during an [election by hand](crate::app::stage::election), in which the user delivers
-//! each message: only the cluster, the votes and the list of steps.
-//!
-//! It reuses the simplified drawing of the [story](crate::lesson::story), the introduction for beginners. *Badges* are
-//! the small labels on a node, and the *callout* is the bubble that explains a node's decision. A [`Side`] selects one
-//! of two runs that are shown side by side.
+//! Supplies what the page shows during an [election by hand](crate::app::stage::election): a part of what the sandbox
+//! shows, in plain words.
 
 use super::interface::{Side, Source};
 use super::run::RunSource;
 use crate::app::panels::protocol_view::model::contents::{Contents, Widths};
 use crate::app::panels::protocol_view::model::workspace::Arrangement;
 use crate::app::stage::callout::view::content::Callout;
-use crate::app::stage::cluster::view::badges::vote_in_term;
+use crate::app::stage::cluster::view::carried_entries::CarriedEntriesByMessage;
 use crate::app::stage::cluster::view::scene::Scene;
-use crate::app::stage::election::view::picture::{election_scene, latest_term, vocabulary};
+use crate::app::stage::election::view::picture::election_scene;
+use crate::app::stage::node_table::view::run::longest_log_length;
 use crate::app::stage::run::model::controls::{Controls, PlaybackControls};
 use crate::app::stage::run::model::protocol_view::Pane;
-use crate::app::stage::steps::view::list::{ListedStep, every_step};
-use crate::app::stage::story::view::badges::with_story_badges;
-use crate::app::stage::story::view::callout::story_callout;
+use crate::app::stage::steps::view::list::ListedStep;
+use crate::app::stage::story::view::callout::election_callout;
 use crate::app::stage::timeline::view::content::Timeline;
+use crate::app::stage::toolbar::model::{ToolbarContent, election_buttons};
 use crate::report::narration::summary::Narration;
 use crate::report::rpc::MessageId;
 use crate::session::Session;
@@ -30,34 +27,36 @@ pub struct ElectionSource<'a> {
 
 impl Source for ElectionSource<'_> {
     fn scene(&self, side: Side) -> Option<Scene> {
-        let session = side.session(self.run_source.context)?;
-        let mut scene =
-            with_story_badges(election_scene(session), session, vocabulary(session), /* keeps_tally */ true);
-        // The clock never moves here, so the votes of the latest term always stay.
-        let term = latest_term(session.sim());
-        for node in scene.nodes_mut() {
-            // A rival stays a candidate, because no heartbeat is delivered. It loses its ballot only in a crash.
-            node.badges.voted_for =
-                vote_in_term(session.sim(), node.id, term).filter(|&candidate| candidate != node.id);
-        }
-        Some(scene)
+        Some(election_scene(self.run_source.scene(side)?, self.session))
+    }
+
+    fn client_count(&self) -> u8 {
+        self.run_source.client_count()
     }
 
     fn callout(&self) -> Option<Callout> {
-        story_callout(self.session, vocabulary(self.session))
+        if self.run_source.context.shows_callout(self.session) { election_callout(self.session) } else { None }
+    }
+
+    fn pauses_at_decisions(&self) -> bool {
+        self.run_source.pauses_at_decisions()
+    }
+
+    fn carried_entries(&self) -> CarriedEntriesByMessage {
+        self.run_source.carried_entries()
     }
 
     fn delivered_since(&self, position: u64) -> Vec<MessageId> {
         self.run_source.delivered_since(position)
     }
 
-    /// The simple view, with no pane beside the cluster.
+    /// The table of logs appears once a log has an entry.
     fn arrangement(&self, _screen_rem: (f64, f64)) -> Arrangement {
-        Arrangement::Simple(None)
+        Arrangement::Simple((longest_log_length(self.session) > 0).then_some(Pane::State))
     }
 
-    fn panel_contents(&self, _is_pane_shown: &dyn Fn(Pane) -> bool, _widths: Widths) -> Contents {
-        Contents::default()
+    fn panel_contents(&self, is_pane_shown: &dyn Fn(Pane) -> bool, widths: Widths) -> Contents {
+        self.run_source.panel_contents(is_pane_shown, widths)
     }
 
     fn narration(&self) -> Option<Narration> {
@@ -69,11 +68,15 @@ impl Source for ElectionSource<'_> {
     }
 
     fn steps(&self) -> Option<Vec<ListedStep>> {
-        Some(every_step(self.session))
+        self.run_source.steps()
+    }
+
+    fn toolbar_content(&self) -> ToolbarContent {
+        ToolbarContent { buttons: election_buttons(self.session), hint: self.run_source.context.toolbar_hint() }
     }
 
     fn controls(&self) -> Controls {
-        Controls { is_by_hand: true, ..Controls::default() }
+        Controls { is_by_hand: true, has_view_switches: true, is_simple_sandbox: true, ..Controls::default() }
     }
 
     fn playback_controls(&self) -> PlaybackControls {

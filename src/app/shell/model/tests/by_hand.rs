@@ -1,27 +1,33 @@
 //! *Step through an election*.
 
-use super::tab::{BrowserTab, run_link};
+use super::tab::BrowserTab;
 use crate::app::common::model::route::Screen;
+use crate::app::panels::protocol_view::model::workspace::Arrangement;
 use crate::app::panels::share::model::links::{RUN_EMBED_SIZE, embed_route};
 use crate::app::panels::share::model::targets::TARGET_FIELD;
 use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::model::places::Place;
+use crate::app::shell::model::shortcuts::{Key, Shortcut, key_message};
 use crate::app::stage::cluster::model::actions::Selected;
+use crate::app::stage::election::model::can_show;
 use crate::app::stage::election::model::paging;
 use crate::app::stage::election::view::text::{ElectionText, election_text};
 use crate::app::stage::playback::model::player::PlaybackMsg;
 use crate::app::stage::run::model::branch_message::BranchMsg;
-use crate::app::stage::run::model::effect::Effect;
+use crate::app::stage::run::model::effect::NoteEdit;
+use crate::app::stage::run::model::effect::{Effect, ElectionMsg};
 use crate::app::stage::run::model::toolbar::{NodeTool, ToolbarMsg};
 use crate::app::stage::run::model::view_state::{Overlay, ViewMsg};
 use crate::app::stage::saved_runs::model::store;
 use crate::app::stage::toolbar::model::button;
 use crate::lesson::challenge::Tool;
-use crate::raft::ReplicaId;
+use crate::raft::{Family, ReplicaId};
+use crate::scenario::Run;
 use crate::session::BRANCHES_MAX;
-use crate::sim::FlightName;
+use crate::sim::{Command, FlightName};
 use std::collections::BTreeSet;
 
+const CONCESSION: &str = "Node 4 gave up when it heard from the leader, because term 1 can have only one.";
 const UNDO: Effect = Effect::Branches(BranchMsg::Undo);
 
 impl BrowserTab {
@@ -61,8 +67,25 @@ impl BrowserTab {
         self.send(Effect::Toolbar(ToolbarMsg::Pick(ReplicaId(node - 1))));
     }
 
+    fn finish_round(&mut self) {
+        // The second press skips the animation.
+        self.send(Effect::Toolbar(ToolbarMsg::DeliverAll));
+        self.send(Effect::Toolbar(ToolbarMsg::DeliverAll));
+    }
+
+    fn cut_off(&mut self, nodes: &[u8]) {
+        self.send(Effect::Toolbar(ToolbarMsg::Use(NodeTool::Partition)));
+        nodes.iter().for_each(|node| self.send(Effect::Toolbar(ToolbarMsg::Pick(ReplicaId(node - 1)))));
+        self.send(Effect::Toolbar(ToolbarMsg::Split));
+    }
+
+    fn text(&self) -> String {
+        let ElectionText { headline, explanation, instruction } = self.caption();
+        format!("{headline} {explanation} {instruction}")
+    }
+
     pub(super) fn caption(&self) -> ElectionText {
-        election_text(self.page().runs.election().expect("an election by hand"))
+        election_text(self.page().runs.election().expect("an election by hand"), self.page().playback.is_playing())
     }
 }
 
@@ -83,14 +106,18 @@ fn at_most_30_words_precede_the_first_selection() {
 }
 
 #[test]
-fn the_forward_button_delivers_until_a_node_has_won_and_then_does_nothing() {
+fn the_forward_button_delivers_every_message_and_the_text_says_why_the_loser_gave_up() {
     let mut tab = BrowserTab::open("?election");
     tab.time_out(2);
+    tab.time_out(4);
+    let mut texts = Vec::new();
     while let Some(effect) = paging(tab.page().session().unwrap()).forward {
-        assert_ne!(tab.caption().headline, "Node 2 is the leader.");
         tab.send(effect);
+        texts.push(tab.caption().explanation);
     }
-    assert_eq!(tab.caption().headline, "Node 2 is the leader.");
+    assert!(texts.iter().any(|text| text.contains("Term 1 has a leader, so node 4 gives up")), "{texts:#?}");
+    assert_eq!((tab.caption().headline.as_str(), tab.arrows()), ("Node 2 is the leader.", Vec::new()));
+    assert!(tab.caption().explanation.ends_with(CONCESSION), "{texts:#?}");
 }
 
 #[test]
@@ -117,7 +144,7 @@ fn the_recipient_of_any_link_can_finish_the_election_and_undo_all_of_it() {
         for left in [6, 5, 4, 3, 2, 1, 0, 0] {
             tab.send(UNDO);
             assert_eq!(
-                (tab.page().source().steps().unwrap().len(), tab.page().runs.election().is_some()),
+                (tab.page().session().unwrap().commands().len(), tab.page().runs.election().is_some()),
                 (left, true)
             );
         }
@@ -128,7 +155,7 @@ fn the_recipient_of_any_link_can_finish_the_election_and_undo_all_of_it() {
 fn the_start_has_a_short_url_and_starting_again_can_be_undone() {
     let mut tab = contested();
     let moment = tab.moment();
-    tab.send(Effect::RestartElection);
+    tab.send(Effect::Election(ElectionMsg::StartAgain));
     assert_eq!((tab.address(), tab.shared().as_str()), ("?election", "?election"));
     tab.send(UNDO);
     assert_eq!(tab.moment(), moment);
@@ -181,11 +208,12 @@ fn a_step_can_be_changed_any_number_of_times() {
 
 #[test]
 fn any_other_run_continues_in_the_sandbox() {
-    let tab = BrowserTab::open(&format!("?election#{}", run_link(2)));
-    assert_eq!((tab.page().current_place(), tab.moment()), (Place::Sandbox, run_link(2)));
+    let link = Run::newcomer().resized(9).to_link();
+    let tab = BrowserTab::open(&format!("?election#{link}"));
+    assert_eq!((tab.page().current_place(), tab.page().session().unwrap().sim().replicas()), (Place::Sandbox, 9));
     assert!(BrowserTab::open("?election#1.damaged").page().session().is_none());
     let mut tab = contested();
-    tab.send(PageMsg::HostRequest(r#"[1, "\"step\""]"#.to_owned()));
+    tab.send(Effect::perform(vec![Command::Pause { replica: ReplicaId(0) }]));
     assert_eq!((tab.page().current_place(), tab.address()), (Place::Sandbox, &*format!("#{}", tab.moment())));
 }
 
@@ -300,4 +328,128 @@ fn faults_outlast_a_reload_a_link_and_the_move_to_the_sandbox() {
     assert_eq!(tab.caption(), caption);
     tab.send(UNDO);
     assert_eq!(tab.caption(), after_crash);
+}
+
+fn elected(leader: u8) -> BrowserTab {
+    let mut tab = BrowserTab::open("?election");
+    tab.time_out(leader);
+    tab.finish_round();
+    tab
+}
+
+#[test]
+fn selecting_the_leader_sends_heartbeats_and_selecting_a_crashed_node_says_that_it_is_down() {
+    let mut tab = elected(1);
+    tab.time_out(1);
+    assert_eq!(tab.arrows().len(), 4);
+    assert!(tab.text().contains("Node 1 sends heartbeats"), "{}", tab.text());
+    tab.use_on_node(Tool::Crash, 3);
+    let moment = tab.moment();
+    tab.time_out(3);
+    let hint = tab.page().source().toolbar_content().hint;
+    assert_eq!((hint.as_deref(), tab.moment()), (Some("Node 3 is down, so it cannot time out."), moment));
+}
+
+#[test]
+fn random_timeouts_resolve_a_split_vote_and_the_user_goes_on_by_hand() {
+    let mut tab = BrowserTab::open("?election");
+    [1, 2, 3].into_iter().for_each(|node| tab.time_out(node));
+    tab.deliver(&[(1, 4), (2, 5)]);
+    tab.finish_round();
+    assert!(tab.text().starts_with("The vote is split") && tab.text().contains("select Play"), "{}", tab.text());
+    tab.send(Effect::Playback(PlaybackMsg::PlayPause));
+    for _ in 0..2_000 {
+        if tab.page().session().unwrap().leader().is_none() {
+            tab.send(PageMsg::Tick(50.0));
+        }
+    }
+    assert!(tab.text().ends_with("Select Pause to go on by hand."), "{}", tab.text());
+    tab.send(Effect::Playback(PlaybackMsg::PlayPause));
+    let (leader, _) = tab.page().session().unwrap().leader().expect("a leader");
+    tab.use_on_node(Tool::Crash, leader.0 + 1);
+    let caption = tab.caption();
+    assert_eq!(caption.headline, "There is no leader.");
+    tab.reload();
+    assert_eq!(BrowserTab::open(&tab.shared()).caption(), caption);
+    tab.send(UNDO);
+    assert_eq!(tab.page().session().unwrap().leader().map(|(node, _)| node), Some(leader));
+}
+
+#[test]
+fn an_old_leader_is_deposed_once_the_partition_has_healed() {
+    let mut tab = elected(1);
+    tab.cut_off(&[1, 2]);
+    tab.time_out(3);
+    tab.finish_round();
+    assert!(tab.text().starts_with("Nodes 1 and 3 are leaders") && tab.text().ends_with("Heal the partition."));
+    tab.send(Effect::Toolbar(ToolbarMsg::Heal));
+    tab.time_out(1);
+    tab.deliver(&[(1, 4)]);
+    assert!(tab.text().contains("Node 4 rejects node 1’s heartbeat, because term 1 is over."), "{}", tab.text());
+    tab.deliver(&[(4, 1)]);
+    assert!(tab.text().starts_with("Node 1 stepped down. It learned of term 2 from node 4."), "{}", tab.text());
+}
+
+#[test]
+fn another_number_of_nodes_has_its_own_link_and_history_entry() {
+    let mut tab = contested();
+    let moment = tab.moment();
+    tab.send(Effect::Election(ElectionMsg::Begin(7)));
+    for other_tab in [BrowserTab::open(tab.address()), BrowserTab::open(&tab.shared())] {
+        assert_eq!(other_tab.page().runs.election().unwrap().sim().replicas(), 7);
+    }
+    tab.back();
+    assert_eq!((tab.page().runs.election().is_some(), tab.moment()), (true, moment));
+}
+
+#[test]
+fn an_outdated_log_is_prepared_in_the_sandbox_and_loses_its_election_here() {
+    let mut tab = elected(1);
+    let has_table = |tab: &BrowserTab| tab.page().source().arrangement((80.0, 40.0)) != Arrangement::Simple(None);
+    tab.use_on_node(Tool::Crash, 5);
+    assert!(!has_table(&tab));
+    tab.send(Effect::Election(ElectionMsg::OpenInSandbox));
+    tab.send(Effect::Toolbar(ToolbarMsg::Use(NodeTool::Write)));
+    tab.finish_round();
+    let (own_moment, stored) = (tab.moment(), store::list(&tab.storage));
+    tab.send(Effect::Election(ElectionMsg::Enter));
+    assert!(has_table(&tab) && tab.address().starts_with("?election#"));
+    tab.use_on_node(Tool::Restart, 5);
+    tab.time_out(5);
+    tab.deliver(&[(5, 2)]);
+    assert!(tab.text().contains("A node refuses a candidate whose log is less up-to-date"), "{}", tab.text());
+    assert!(tab.page().callout.as_ref().unwrap().quotation().contains("log"));
+    tab.go(Place::Sandbox);
+    assert_eq!((tab.moment(), store::list(&tab.storage)), (own_moment, stored));
+}
+
+#[test]
+fn the_sandbox_offers_the_election_only_for_a_run_that_it_can_show() {
+    assert!(can_show(&Run::newcomer().resized(7)));
+    assert!(!can_show(&Run::newcomer().resized(8)) && !can_show(&Run::newcomer().under(Family::KRaft)));
+    let replica = ReplicaId(0);
+    for command in [Command::Pause { replica }, Command::StallDisk { replica, duration_us: 1_000 }] {
+        let mut session = elected(1).page().session().unwrap().clone();
+        session.act(command).unwrap();
+        assert!(!can_show(&session.run()), "{command:?}");
+    }
+}
+
+#[test]
+fn a_reload_keeps_the_question_and_its_answer() {
+    let mut tab = contested();
+    tab.send(Effect::Show(Overlay::Share));
+    tab.send(Effect::EditNote(NoteEdit::Text("Who wins?".to_owned())));
+    tab.send(Effect::EditNote(NoteEdit::Answer("Either can.".to_owned())));
+    let link = tab.shared();
+    tab.reload();
+    assert_eq!((tab.page().runs.election().is_some(), tab.shared()), (true, link));
+    assert_eq!(tab.page().session().unwrap().author_note().unwrap().answer, "Either can.");
+}
+
+#[test]
+fn a_digit_does_not_act_while_a_tool_is_armed() {
+    let mut tab = elected(1);
+    tab.send(Effect::Toolbar(ToolbarMsg::Use(NodeTool::Crash)));
+    assert!(key_message(tab.page(), Key::Shortcut(Shortcut::Digit(0))).is_none());
 }

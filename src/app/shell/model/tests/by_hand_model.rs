@@ -1,6 +1,7 @@
-//! *Step through an election* agrees with a model of the paper's election (Figure 2), in which all logs are empty.
+//! *Step through an election* agrees with a model of the paper's election and heartbeats (Figure 2), in which all logs are empty.
 
 use super::tab::{BrowserTab, Random};
+use crate::app::stage::cluster::view::scene::NO_TERM;
 use crate::lesson::challenge::Tool;
 use crate::raft::{ReplicaId, ReplicaSet, RoleKind};
 use crate::seeds::seeds;
@@ -25,6 +26,8 @@ struct Message {
     to: u8,
     term: u32,
     request_term: u32,
+    /// Whether it is a heartbeat or the response to one, and not about a vote.
+    is_heartbeat: bool,
     /// `None` in a request.
     is_granted: Option<bool>,
 }
@@ -56,29 +59,25 @@ impl Model {
         (0..5).filter(|&id| test(self.node(id))).collect()
     }
 
-    fn time_out(&mut self, id: u8) {
-        let node = &mut self.nodes[usize::from(id)];
-        let term = node.term + 1;
-        *node = Node {
-            is_up: true,
-            role: RoleKind::Candidate,
-            term,
-            vote: Some(id),
-            granted: [id].into(),
-            refused: Nodes::new(),
-        };
-        self.messages.extend((0..5).filter(|&to| to != id).map(|to| Message {
-            from: id,
-            to,
-            term,
-            request_term: term,
-            is_granted: None,
-        }));
+    fn broadcast(&mut self, from: u8, is_heartbeat: bool) {
+        let term = self.node(from).term;
+        let request = |to| Message { from, to, term, request_term: term, is_heartbeat, is_granted: None };
+        self.messages.extend((0..5).filter(|&to| to != from).map(request));
     }
 
-    fn deliver(&mut self, Message { from, to, term, request_term, is_granted }: Message) {
-        let sender = self.node(from).clone();
-        let is_overtaken = |is_granted: bool| !is_granted && (sender.term, sender.vote) == (term, Some(to));
+    /// A leader's timer is that for its heartbeats.
+    fn time_out(&mut self, id: u8) {
+        let node = &mut self.nodes[usize::from(id)];
+        let is_leader = node.role == RoleKind::Leader;
+        if !is_leader {
+            (node.role, node.term, node.vote) = (RoleKind::Candidate, node.term + 1, Some(id));
+            (node.granted, node.refused) = ([id].into(), Nodes::new());
+        }
+        self.broadcast(id, is_leader);
+    }
+
+    fn deliver(&mut self, message: Message) {
+        let Message { from, to, term, request_term, is_heartbeat, is_granted } = message;
         let node = &mut self.nodes[usize::from(to)];
         if !node.is_up {
             return;
@@ -88,23 +87,26 @@ impl Model {
         }
         match is_granted {
             None => {
-                let grants = term == node.term && node.vote.is_none_or(|vote| vote == from);
-                node.vote = if grants { Some(from) } else { node.vote };
+                let agrees = term == node.term && (is_heartbeat || node.vote.is_none_or(|vote| vote == from));
+                if agrees && is_heartbeat {
+                    node.role = RoleKind::Follower;
+                } else if agrees {
+                    node.vote = Some(from);
+                }
                 self.messages.push(Message {
                     from: to,
                     to: from,
                     term: node.term,
-                    request_term,
-                    is_granted: Some(grants),
+                    is_granted: Some(agrees),
+                    ..message
                 });
             }
-            Some(is_granted) if node.role == RoleKind::Candidate && request_term == node.term => {
+            Some(is_granted) if !is_heartbeat && node.role == RoleKind::Candidate && request_term == node.term => {
                 if is_granted { &mut node.granted } else { &mut node.refused }.insert(from);
-                node.role = if node.granted.len() >= 3 { RoleKind::Leader } else { node.role };
-            }
-            // The picture keeps showing a leader the answers to its requests.
-            Some(is_granted) if node.role == RoleKind::Leader && term == node.term && !is_overtaken(is_granted) => {
-                if is_granted { &mut node.granted } else { &mut node.refused }.insert(from);
+                if node.granted.len() >= 3 {
+                    node.role = RoleKind::Leader;
+                    self.broadcast(to, /* is_heartbeat */ true);
+                }
             }
             Some(_) => {}
         }
@@ -115,8 +117,8 @@ impl Model {
         let Node { term, granted, .. } = self.node(candidate);
         let is_free =
             |voter: &Node| voter.term < *term || voter.term == *term && voter.vote.is_none_or(|vote| vote == candidate);
-        let coming = self.messages.iter().filter(|message| message.term == *term).filter_map(|message| {
-            match message.is_granted {
+        let coming = self.messages.iter().filter(|message| message.term == *term && !message.is_heartbeat).filter_map(
+            |message| match message.is_granted {
                 Some(true) if message.to == candidate => Some(message.from),
                 None if message.from == candidate
                     && counts(self.node(message.to))
@@ -125,8 +127,8 @@ impl Model {
                     Some(message.to)
                 }
                 _ => None,
-            }
-        });
+            },
+        );
         granted.iter().copied().chain(coming).collect::<Nodes>().len() >= 3
     }
 
@@ -154,19 +156,21 @@ fn named(clause: &str) -> Vec<u8> {
 
 fn assert_same_picture(model: &Model, tab: &BrowserTab, context: &str) {
     let latest_term = model.nodes.iter().filter(|node| node.is_up).map(|node| node.term).max().unwrap_or(0);
+    let has_role = |role| !model.those(|node| node.is_up && (node.role, node.term) == (role, latest_term)).is_empty();
+    let is_election_open = has_role(RoleKind::Candidate) && !has_role(RoleKind::Leader);
     assert_eq!(tab.arrows().len(), model.messages.len(), "{context}");
     for shown in &tab.page().scene.as_ref().unwrap().nodes {
         let node = model.node(shown.id.0);
-        assert_eq!((shown.role, shown.term), (node.is_up.then_some(node.role), node.term), "{context}");
-        let vote = node.vote.filter(|&vote| node.is_up && node.term == latest_term && vote != shown.id.0);
-        assert_eq!(shown.badges.voted_for, vote.map(ReplicaId), "{context}");
-        let ballot = (node.is_up && node.role != RoleKind::Follower)
-            .then(|| (node.granted.clone(), &node.refused - &node.granted));
-        assert_eq!(
-            shown.badges.ballot.map(|ballot| (numbers(ballot.granted), numbers(ballot.rejected))),
-            ballot,
-            "{context}"
-        );
+        assert_eq!(shown.role, node.is_up.then_some(node.role), "{context}");
+        assert!(shown.term == node.term || shown.term == NO_TERM && latest_term == 0, "{context}");
+        let vote = node.vote.filter(|&vote| node.is_up && vote != shown.id.0).map(ReplicaId);
+        if shown.badges.voted_for.is_some() || is_election_open && node.term == latest_term {
+            assert_eq!(shown.badges.voted_for, vote, "{context}");
+        }
+        let ballot = shown.badges.ballot.map(|ballot| (numbers(ballot.granted), numbers(ballot.rejected)));
+        if node.is_up && node.role == RoleKind::Candidate {
+            assert_eq!(ballot, Some((node.granted.clone(), &node.refused - &node.granted)), "{context}");
+        }
     }
 }
 
@@ -208,9 +212,8 @@ fn the_page_agrees_with_the_paper_over_random_timeouts_deliveries_and_faults() {
     let mut kinds = BTreeSet::new();
     for seed in seeds(300) {
         let (mut tab, mut model, random) = (BrowserTab::open("?election"), Model::new(), &mut Random::new(seed));
-        for turn in 0..50 {
+        for turn in 0..60 {
             let (running, down) = (model.those(|node| node.is_up), model.those(|node| !node.is_up));
-            let waiting = model.those(|node| node.is_up && node.role != RoleKind::Leader);
             let indexes: Vec<_> = (0..model.messages.len()).collect();
             // Each seed starts with another number of timeouts, and has faults at another rate.
             let choice = if turn <= seed % 3 { 0 } else { random.pick(&Vec::from_iter(0..6 + 8 * (seed % 4))) };
@@ -235,8 +238,8 @@ fn the_page_agrees_with_the_paper_over_random_timeouts_deliveries_and_faults() {
                     tab.select_arrow(arrow);
                     model.deliver(message);
                 }
-                _ if !waiting.is_empty() => {
-                    let id = random.pick(&waiting);
+                _ if !running.is_empty() => {
+                    let id = random.pick(&running);
                     tab.time_out(id + 1);
                     model.time_out(id);
                 }

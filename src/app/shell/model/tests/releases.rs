@@ -239,7 +239,7 @@ fn an_election_by_hand_keeps_its_steps_in_its_link_and_after_a_reload() {
         for tab in [BrowserTab::open(text(&election["link"])), reloaded(election)] {
             assert!(tab.page().runs.election().is_some());
             assert_eq!(tab.moment(), text(&election["moment"]));
-            assert_eq!(tab.page().source().steps().unwrap().len(), 4);
+            assert_eq!(tab.page().session().unwrap().commands().len(), 4);
         }
     }
 }

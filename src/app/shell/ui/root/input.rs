@@ -65,8 +65,8 @@ impl Root {
                 let selector = if self.app.page().view_state.has_selection() {
                     ".inspector .primary"
                 } else {
-                    // Enter is pressed repeatedly, and the buttons beside a chapter or an election leave or undo.
-                    ".primary:not(.with-chapter .lesson *, .election-text *), .transport .next"
+                    // Enter is pressed repeatedly, and the buttons beside a chapter leave or undo.
+                    ".primary:not(.with-chapter .lesson *), .transport .next"
                 };
                 if let Ok(Some(button)) = document().query_selector(selector) {
                     button.unchecked_into::<web_sys::HtmlElement>().click();

@@ -45,12 +45,12 @@ const FEW_ROWS: usize = 3;
 const LOW_SCREEN_REM: f64 = 25.0;
 
 impl Root {
-    /// An [election by hand](crate::app::stage::election) has no toolbar, and neither has the reader of a link. While
-    /// the user sees the run as one node, a switch between that view and the whole cluster replaces it.
+    /// The reader of a link has no toolbar. While the user sees the run as one node, a switch between that view and the
+    /// whole cluster replaces it.
     pub(super) fn toolbar(&self) -> Html {
         let (run, source) = (self.app.page().context(), self.app.page().source());
         let controls = source.controls();
-        if controls.is_by_hand || run.is_for_reader() {
+        if run.is_for_reader() {
             return Html::default();
         }
         if let Some(bar) = self.viewpoint_in_toolbar().and_then(|view| viewpoint_bar(run, view, &self.callbacks.effect))
@@ -65,7 +65,7 @@ impl Root {
     pub(super) fn viewpoint_in_toolbar(&self) -> Option<Viewpoint> {
         let page = self.app.page();
         let controls = page.source().controls();
-        controls.reveal_switch.filter(|_| !controls.is_by_hand && !page.context().is_for_reader())
+        controls.reveal_switch.filter(|_| !page.context().is_for_reader())
     }
 
     pub(super) fn cluster_view(&self) -> Html {
@@ -149,7 +149,9 @@ impl Root {
     pub(super) fn footer(&self, chapter_buttons: Option<BarButtons>) -> Html {
         let (page, on_effect) = (self.app.page(), &self.callbacks.effect);
         if let Some(session) = page.session().filter(|_| page.source().controls().is_by_hand) {
-            return bottom_bar(Some(election::model::paging(session)), Html::default(), on_effect);
+            let is_playing = page.source().playback_controls().is_playing;
+            let buttons = election::ui::playback_buttons(page.context(), is_playing, on_effect);
+            return bottom_bar(Some(election::model::paging(session)), buttons, on_effect);
         }
         let Some(BarButtons { paging, playback }) = chapter_buttons else {
             return bottom_bar(None, self.run_controls(/* follows_paging */ false), on_effect);

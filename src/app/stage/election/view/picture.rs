@@ -1,43 +1,35 @@
-//! The picture of an [election by hand](crate::app::stage::election), in which the user triggers every
-//! timeout and delivery. It is meant for beginners, so it uses the simplified picture of the
-//! [story](crate::app::stage::story).
+//! Gives the sandbox's picture the plain words of the [story](crate::app::stage::story), for an
+//! [election by hand](crate::app::stage::election).
 
-use crate::app::stage::cluster::view::messages::Flight;
-use crate::app::stage::cluster::view::scene::{Scene, scene};
-use crate::app::stage::story::view::scene::SceneSimplifier;
+use crate::app::stage::cluster::view::messages::{ArrowText, Flight};
+use crate::app::stage::cluster::view::scene::Scene;
+use crate::app::stage::story::view::scene::{SceneSimplifier, arrow_text, with_plain_text};
+use crate::label;
 use crate::lesson::story::Vocabulary;
-use crate::raft::{Replica, ReplicaId, Traffic};
+use crate::raft::Rpc;
+use crate::report::rpc::Sign;
 use crate::session::Session;
-use crate::sim::Sim;
+use crate::sim::client_number;
 use std::rc::Rc;
 
-/// The concepts that the picture may show. Terms appear with the first timeout, whose text introduces them.
-pub const fn vocabulary(session: &Session) -> Vocabulary {
-    if session.position() > 0 { Vocabulary::Terms } else { Vocabulary::Roles }
+/// A message that the story does not have, such as a pre-vote, keeps the name of its RPC.
+fn plain_flight(flight: &Rc<Flight>) -> Rc<Flight> {
+    if !matches!(flight.rpc, Some(Rpc::RequestVote | Rpc::AppendEntries)) {
+        return Rc::clone(flight);
+    }
+    let text =
+        arrow_text(flight, Vocabulary::Terms).unwrap_or_else(|| ArrowText::response(Sign::Yes, label!("arrow-ok")));
+    Rc::new(with_plain_text(flight, text, Vocabulary::Terms))
 }
 
-/// The scene without the client and the heartbeats, which the text does not explain.
-pub fn election_scene(session: &Session) -> Scene {
-    let mut scene = SceneSimplifier::new(session, vocabulary(session), None).simplify(scene(session));
-    // The simplifier removes the name by which a message is selected, so restore it unless the message is lost.
-    // `false` means that it is not a
-    // duplicate.
-    let make_selectable = |flight: &Rc<Flight>| {
-        let name = flight.lost.is_none().then_some((flight.from, flight.to, flight.number, false));
-        Rc::new(Flight { name, ..Flight::clone(flight) })
-    };
-    let is_vote = |flight: &&Rc<Flight>| flight.traffic == Traffic::Votes;
-    scene.flights = scene.flights.iter().filter(is_vote).map(make_selectable).collect();
-    scene.client = None;
-    scene
-}
-
-/// The latest term of a running node.
-pub fn latest_term(sim: &Sim) -> u32 {
-    sim.ids().filter_map(|node| sim.replica(node)).map(|replica| replica.status().epoch).max().unwrap_or(0)
-}
-
-/// The leader of the latest term.
-pub fn winner(sim: &Sim) -> Option<ReplicaId> {
-    sim.leader().filter(|&(_, term)| term == latest_term(sim)).map(|(leader, _)| leader)
+pub fn election_scene(mut scene: Scene, session: &Session) -> Scene {
+    // Terms appear with the first timeout, whose text introduces them.
+    if scene.nodes.iter().all(|node| node.term == 0) {
+        scene.nodes = SceneSimplifier::new(session, Vocabulary::Roles, None).simplify(scene.clone()).nodes;
+    }
+    if session.sim().clients().is_empty() {
+        scene.client = None;
+        scene.flights.retain(|flight| client_number(flight.from).or(client_number(flight.to)).is_none());
+    }
+    Scene { flights: scene.flights.iter().map(plain_flight).collect(), ..scene }
 }

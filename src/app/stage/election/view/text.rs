@@ -23,27 +23,42 @@ pub struct ElectionText {
 /// What to do about a headline with this topic.
 fn instruction(session: &Session, topic: Topic) -> String {
     let sim = session.sim();
-    let Contenders { leaders, campaigners } = Contenders::of(sim);
-    let can_be_replaced =
-        |leader| sim.voters().is_majority(reach(sim, leader, sim.voters()).without(ReplicaSet::only(leader)));
-    label!(match (topic, &leaders[..]) {
-        (Topic::Stall, _) => "election-select-restart",
-        (Topic::Leader, &[(leader, _), ..]) if can_be_replaced(leader) => "election-select-crash",
-        (Topic::Leader, _) => "election-select-restart",
-        _ if campaigners.is_empty() => "election-select-node",
-        (Topic::Election, _) if session.position() == 1 => "election-select-rival",
-        (Topic::Election, _) => "election-select-arrow",
-        _ => "election-select-candidate",
+    let (Contenders { leaders, campaigners }, voters) = (Contenders::of(sim), sim.voters());
+    let has_majority = voters.is_majority(sim.ids().filter(|&id| sim.replica(id).is_some()).collect());
+    let is_partitioned = sim.groups().last() > 0;
+    let has_arrows = sim.flights().next().is_some() && (topic != Topic::Defeat || !leaders.is_empty());
+    let supporters = |leader| reach(sim, leader, voters);
+    label!(match leaders[..] {
+        _ if !has_majority => "election-select-restart",
+        [] if has_arrows && session.position() == 1 => "election-select-rival",
+        _ if has_arrows => "election-select-arrow",
+        [_, _, ..] if is_partitioned => "election-select-heal",
+        _ if is_partitioned && !sim.ids().any(|id| voters.is_majority(supporters(id))) => "election-select-heal",
+        [(leader, _)] if !voters.is_majority(supporters(leader)) => "election-select-node",
+        [(leader, _)]
+            if topic == Topic::Leader
+                && campaigners.is_empty()
+                && voters.is_majority(supporters(leader).without(ReplicaSet::only(leader))) =>
+        {
+            "election-select-crash"
+        }
+        [_, ..] => "election-select-leader",
+        [] if campaigners.is_empty() => "election-select-node",
+        [] => "election-select-candidate",
     })
 }
 
-pub fn election_text(session: &Session) -> ElectionText {
+pub fn election_text(session: &Session, is_playing: bool) -> ElectionText {
     let statement = headline(session);
     let explanation =
         line(session, &statement, &Narration::default(), Viewing { is_by_hand: true, ..Viewing::default() });
     ElectionText {
         headline: wording::plain(session, &statement.text),
         explanation: wording::plain(session, &explanation),
-        instruction: instruction(session, statement.focus.topic),
+        instruction: if is_playing {
+            label!("election-select-pause")
+        } else {
+            instruction(session, statement.focus.topic)
+        },
     }
 }

@@ -28,7 +28,7 @@ pub struct Controls {
     /// buttons, so that it has no *Step* and no timeline.
     pub hides_transport: bool,
     /// Whether this is an [election by hand](crate::app::stage::election), in which selecting a node or an arrow acts
-    /// on it at once. Its few tools are beside the text, and two buttons replace the playback controls.
+    /// on it at once. It has a switch for the number of nodes, and fewer playback controls.
     pub is_by_hand: bool,
 }
 

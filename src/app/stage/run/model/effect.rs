@@ -37,6 +37,19 @@ pub enum NoteEdit {
     Ending(ChosenEnding),
 }
 
+/// Enters, changes or leaves an [election by hand](crate::app::stage::election).
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum ElectionMsg {
+    /// Continues the sandbox's run there.
+    Enter,
+    /// Begins one with this number of nodes.
+    Begin(u8),
+    StartAgain,
+    /// Goes back one step where there is no edit to undo, and discards that step if it is the last.
+    GoBack,
+    OpenInSandbox,
+}
+
 /// A change that a feature requests.
 #[derive(Clone, Debug)]
 pub enum Effect {
@@ -70,8 +83,7 @@ pub enum Effect {
     StartFollowUp,
     /// In the auction of the [story](crate::app::stage::story), sends a client's bid to a node.
     Bid(Bidder, ReplicaId),
-    /// Restarts the [election that the user steps through by hand](crate::app::stage::election).
-    RestartElection,
+    Election(ElectionMsg),
     /// Skips the chapter's remaining [sentences](crate::lesson::beat::Beat), and shows its question or result.
     SkipBeats,
     /// Lets a lesson's sentences follow each other without *Continue*.

@@ -38,6 +38,8 @@ pub enum ToolbarMsg {
     TwoCandidates,
     /// Like `TwoCandidates`, and divides the other voters evenly between the two.
     Tie,
+    /// Makes a node time out. A leader sends heartbeats instead.
+    FireTimer(ReplicaId),
     /// Selects a target.
     Pick(ReplicaId),
     /// Partitions the selected nodes from the others.

@@ -9,7 +9,7 @@ use crate::app::stage::playback::model::bulk::Bulk;
 use crate::explain::{is_running, leaders};
 use crate::label;
 use crate::lesson::challenge::Tool;
-use crate::raft::{ReplicaId, ReplicaSet, Traffic};
+use crate::raft::{ReplicaId, ReplicaSet};
 use crate::report::wording;
 use crate::session::Session;
 
@@ -75,8 +75,6 @@ impl RunContext<'_> {
         let sim = session.sim();
         let is_up = |id| sim.replica(id).is_some();
         let can_time_out = |id| !sim.is_paused(id) && sim.campaign(id).is_some();
-        let has_vote_in_flight =
-            || sim.flights().any(|(_, flight)| flight.message.summary().traffic() == Traffic::Votes);
         let is_direct_write = msg == ToolbarMsg::Use(NodeTool::Write) && self.acts_on_picture();
         let is_read = msg == ToolbarMsg::Use(NodeTool::Read);
         let is_direct_read = is_read && self.acts_on_picture();
@@ -91,8 +89,11 @@ impl RunContext<'_> {
             ToolbarMsg::Use(NodeTool::OnNode(Tool::Restart | Tool::Wipe)) if sim.ids().all(is_up) => "toolbar-all-up",
             ToolbarMsg::Use(NodeTool::Crash) if !sim.ids().any(is_up) => "toolbar-all-down",
             ToolbarMsg::Use(NodeTool::Partition) if sim.replicas() == 1 => "toolbar-one-node",
-            ToolbarMsg::DeliverAll | ToolbarMsg::DropAll if sim.flights().next().is_none() => "toolbar-no-messages",
-            ToolbarMsg::Use(NodeTool::Drop) if !has_vote_in_flight() => "toolbar-no-arrows",
+            ToolbarMsg::DeliverAll | ToolbarMsg::DropAll | ToolbarMsg::Use(NodeTool::Drop)
+                if sim.flights().next().is_none() =>
+            {
+                "toolbar-no-messages"
+            }
             ToolbarMsg::DeliverAll if !Bulk::DeliverUntilIdle.can_act(sim) => "toolbar-messages-wait",
             ToolbarMsg::AddNode => return addition::obstacle(session),
             ToolbarMsg::AddSpareNode => return addition::obstacle_to_start(session),

@@ -4,6 +4,7 @@
 //! Invalid input never opens as a different run, and opening a run never discards one of the user's. A run from a link
 //! is a *guest*: it is saved only once the user edits it. Each saved run has its own entry in the [`store`].
 
+use super::election_note::keep_note;
 use super::opening::{Progress, Replay};
 use super::store;
 use super::store::{SaveState, SavedRun};
@@ -597,6 +598,9 @@ impl Runs {
     pub fn save(&mut self, environment: &mut dyn PageEnvironment) -> bool {
         let Some(encoded_run) = self.session().map(EncodedRun::of) else { return true };
         environment.set_run_for_crash_screen(encoded_run.link());
+        if self.election().is_some_and(|session| session.author_note().is_some()) {
+            keep_note(&encoded_run, environment);
+        }
         if self.is_guest {
             return true;
         }

@@ -108,21 +108,15 @@ pub(super) fn rows_of((&position, names): (&u64, &Vec<String>)) -> impl Iterator
     names.iter().map(move |name| ListedStep { position, name: name.clone() })
 }
 
-/// Adds the steps near the present to `names`, and lists them all. `lists_every_event` includes the routine ones.
-pub(super) fn extend_list(
-    names: &mut Names,
-    session: &Session,
-    filter: StepFilter,
-    lists_every_event: bool,
-) -> Vec<ListedStep> {
+/// Adds the steps near the present to `names`, and lists them all.
+pub(super) fn extend_list(names: &mut Names, session: &Session, filter: StepFilter) -> Vec<ListedStep> {
     let present = session.begun();
     let early_end = present.saturating_sub(SEARCHED_STEPS_MAX);
     let last_traced = session.traces().next_back().filter(|_| filter.has_future).map_or(present, |(step, _)| step);
     let milestones = session.milestones(early_end + 1..=last_traced.clamp(present, present + SEARCHED_STEPS_MAX));
     let milestone_positions: BTreeSet<u64> = milestones.iter().map(|reached| reached.position).collect();
     let position_if_listed = |(position, trace): (u64, &[TraceEvent])| {
-        let is_listed = lists_every_event
-            || filter.has_last_event && position == present
+        let is_listed = filter.has_last_event && position == present
             || milestone_positions.contains(&position)
             || is_notable(session, position, trace);
         (is_listed && trace.first().map(|event| event.at_us).is_some()).then_some(position)
@@ -153,13 +147,5 @@ pub(super) fn extend_list(
 
 /// The steps near the present, oldest first.
 pub fn listed_steps(session: &Session, filter: StepFilter) -> Vec<ListedStep> {
-    extend_list(&mut Names::new(), session, filter, /* lists_every_event */ false)
-}
-
-/// All events near the present, for a run in which the user has chosen each of them. Each has one row.
-pub fn every_step(session: &Session) -> Vec<ListedStep> {
-    let filter = StepFilter { has_last_event: true, has_future: true };
-    let mut names = Names::new();
-    extend_list(&mut names, session, filter, /* lists_every_event */ true);
-    names.into_iter().map(|(position, rows)| ListedStep { position, name: joined(rows) }).collect()
+    extend_list(&mut Names::new(), session, filter)
 }

@@ -167,6 +167,7 @@ fn trigger_name(session: &Session, namer: &MessageNamer, event: &TraceEvent) -> 
         TraceEventKind::Delivered { from, number, summary, .. } => {
             let rpc_name = summary.kind.rpc().map(|_| namer.name_summary((from, event.replica, number), &summary).name);
             let message_name = match (rpc_name, summary.verdict) {
+                _ if summary.traffic() == Traffic::Heartbeats => message_name(session, summary),
                 (Some(rpc_name), Verdict::Request) => rpc_name,
                 (Some(rpc_name), _) => label!("step-response", rpc = rpc_name),
                 (None, Verdict::Request) => label!("inspector-request"),

@@ -74,7 +74,7 @@ impl ShownSteps {
         if let Some(name) = idle_name {
             memory.add_idle_row(session.begun(), name);
         }
-        let steps = extend_list(&mut memory.names, session, filter, /* lists_every_event */ false);
+        let steps = extend_list(&mut memory.names, session, filter);
         memory.names.retain(|&position, _| is_finished(position));
         steps
     }

@@ -12,9 +12,9 @@ use crate::decision::{Decision, Outcome};
 use crate::label;
 use crate::lesson::story::{Status, Vocabulary, is_saved, offset_of, receipts, values_in_log};
 use crate::raft::checks::{RuleName, ValueName};
-use crate::raft::{ReplicaId, RoleKind, Rule, RuleChange, Variant};
+use crate::raft::{ReplicaId, RoleCause, RoleKind, Rule, RuleChange, Variant};
 use crate::session::Session;
-use crate::sim::{Command, TraceEventKind};
+use crate::sim::{Command, TraceEventKind, notes_of};
 
 struct Narrator<'a> {
     session: &'a Session,
@@ -201,30 +201,36 @@ impl Narrator<'_> {
         Some(Callout { speaker_name: self.name(callout.node), result: result_text, reason, ..callout })
     }
 
-    /// The callout for an event without a recorded decision: a node has become a candidate, or a leader has received a
-    /// bid that it cannot save yet.
-    fn waiting_callout(&self) -> Option<Callout> {
-        let (session, sim) = (self.session, self.session.sim());
+    /// The callout of a node that has timed out and become a candidate.
+    fn candidacy_callout(&self) -> Option<Callout> {
         let is_candidacy = |kind| match kind {
-            TraceEventKind::Note(note) => note.role_change().is_some_and(|change| change.to == RoleKind::Candidate),
+            TraceEventKind::Note(note) => {
+                note.role_cause() == Some(RoleCause::Timeout)
+                    && note.role_change().is_some_and(|change| change.to == RoleKind::Candidate)
+            }
             _ => false,
         };
-        let (node, outcome, result_text, reason) = match sim.last_step().iter().find(|event| is_candidacy(event.kind)) {
-            Some(event) if self.vocabulary >= Vocabulary::Votes => {
-                let reason = label!("story-says-timeout").into();
-                (event.replica, Outcome::AwaitVotes, label!("story-says-candidate"), reason)
-            }
-            _ => {
-                let receipt = receipts(session)
-                    .pop()
-                    .filter(|receipt| receipt.status == Status::Waiting && receipt.bid.at_us == sim.now_us())?;
-                let (node, offset) = (receipt.bid.node, offset_of(sim, receipt.bid.value)? as u64);
-                let reason_text = self.copy_count_text(node, /* copy_count */ 1)?;
-                let reason = Reason { entries: vec![(node, offset)], ..reason_text.into() };
-                (node, Outcome::AwaitReplicas, self.not_saved_text(&price(receipt.bid.value)), reason)
-            }
-        };
-        Some(Callout {
+        let event = self.session.last_step().iter().find(|event| is_candidacy(event.kind))?;
+        let (result_text, reason) = (label!("story-says-candidate"), label!("story-says-timeout").into());
+        (self.vocabulary >= Vocabulary::Votes)
+            .then(|| self.waiting_callout(event.replica, Outcome::AwaitVotes, result_text, reason))
+    }
+
+    /// The callout of a leader that has received a bid, and cannot save it yet.
+    fn bid_callout(&self) -> Option<Callout> {
+        let sim = self.session.sim();
+        let receipt = receipts(self.session)
+            .pop()
+            .filter(|receipt| receipt.status == Status::Waiting && receipt.bid.at_us == sim.now_us())?;
+        let (node, offset) = (receipt.bid.node, offset_of(sim, receipt.bid.value)? as u64);
+        let reason_text = self.copy_count_text(node, /* copy_count */ 1)?;
+        let reason = Reason { entries: vec![(node, offset)], ..reason_text.into() };
+        Some(self.waiting_callout(node, Outcome::AwaitReplicas, self.not_saved_text(&price(receipt.bid.value)), reason))
+    }
+
+    /// A callout for an event without a recorded decision.
+    fn waiting_callout(&self, node: ReplicaId, outcome: Outcome, result_text: String, reason: Reason) -> Callout {
+        Callout {
             node,
             speaker_name: self.name(node),
             peer: None,
@@ -234,7 +240,7 @@ impl Narrator<'_> {
             reason,
             standard_outcome: None,
             later_statements: Vec::new(),
-        })
+        }
     }
 }
 
@@ -243,5 +249,23 @@ pub fn story_callout(session: &Session, vocabulary: Vocabulary) -> Option<Callou
     let narrator = Narrator { session, vocabulary };
     let decision_callout =
         Callout::with_decision(session).and_then(|(callout, decision)| narrator.reword(callout, &decision));
-    decision_callout.or_else(|| narrator.waiting_callout())
+    decision_callout.or_else(|| narrator.candidacy_callout()).or_else(|| narrator.bid_callout())
+}
+
+/// The callout of an [election by hand](crate::app::stage::election): the story's for a vote under Raft's own rules, and
+/// otherwise the usual one. A late message gets none, because the text beside the picture says why it is ignored.
+pub fn election_callout(session: &Session) -> Option<Callout> {
+    let sim = session.sim();
+    let has_entries = sim.ids().filter_map(|id| sim.log(id)).any(|log| log.end_offset() > 0);
+    let narrator = Narrator { session, vocabulary: if has_entries { Vocabulary::Logs } else { Vocabulary::Terms } };
+    let Some((callout, decision)) = Callout::with_decision(session) else { return narrator.candidacy_callout() };
+    let is_plain =
+        session.base().protocol.changes().is_empty() && !notes_of(session.last_step()).any(|note| note.is_pre_vote());
+    match callout.outcome {
+        Outcome::GrantVote | Outcome::RejectVote | Outcome::Win | Outcome::AwaitVotes if is_plain => {
+            narrator.reword(callout, &decision)
+        }
+        Outcome::IgnoreLate => None,
+        _ => Some(callout),
+    }
 }

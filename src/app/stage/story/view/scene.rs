@@ -19,7 +19,7 @@ use std::rc::Rc;
 pub const DRAWN_TIMEOUT_MAX_US: u64 = 60_000_000;
 
 /// The simplified text of an arrow; `None` if that kind of message has not been introduced.
-fn arrow_text(flight: &Flight, vocabulary: Vocabulary) -> Option<ArrowText> {
+pub fn arrow_text(flight: &Flight, vocabulary: Vocabulary) -> Option<ArrowText> {
     let (is_vote, is_rejection) = (flight.traffic == Traffic::Votes, flight.is_rejection);
     let (required_vocabulary, text) = match flight.style {
         _ if is_rejection && is_vote => (Vocabulary::Votes, ArrowText::response(Sign::No, label!("arrow-no-vote"))),
@@ -49,7 +49,11 @@ fn simplify_message(flight: &Flight, vocabulary: Vocabulary) -> Option<Flight> {
     if vocabulary == Vocabulary::Rpcs {
         return Some(flight);
     }
-    let text = arrow_text(&flight, vocabulary)?;
+    Some(with_plain_text(&flight, arrow_text(&flight, vocabulary)?, vocabulary))
+}
+
+/// A message with this text instead of the name of its RPC.
+pub fn with_plain_text(flight: &Flight, text: ArrowText, vocabulary: Vocabulary) -> Flight {
     let endpoint_name =
         |id| if client_number(id).is_some() { label!("page-client") } else { node_name(id, vocabulary) };
     let term = if vocabulary >= Vocabulary::Terms { flight.term } else { NO_TERM };
@@ -58,7 +62,7 @@ fn simplify_message(flight: &Flight, vocabulary: Vocabulary) -> Option<Flight> {
         if term == NO_TERM { text.summary() } else { label!("story-message-term", name = text.summary(), term = term) };
     let accessible_name =
         label!("story-message", name = name, from = endpoint_name(flight.from), to = endpoint_name(flight.to));
-    Some(Flight { text, label: accessible_name, term, rpc: None, ..flight })
+    Flight { text, label: accessible_name, term, rpc: None, ..flight.clone() }
 }
 
 /// Labels the entries in flight with the auction prices that they hold.

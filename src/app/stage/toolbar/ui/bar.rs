@@ -6,18 +6,19 @@ use super::setup::{SwitchOption, fold_class, setup_menu};
 use crate::app::common::ui::browser;
 use crate::app::common::ui::button::Button;
 use crate::app::common::ui::controls::{click_handler, segmented_control};
+use crate::app::stage::election;
 use crate::app::stage::run::model::context::RunContext;
 use crate::app::stage::run::model::controls::Controls;
-use crate::app::stage::run::model::effect::Effect;
+use crate::app::stage::run::model::effect::{Effect, ElectionMsg};
 use crate::app::stage::run::model::toolbar::ToolbarMsg;
 use crate::app::stage::run::model::view_state::ViewMsg;
-use crate::app::stage::toolbar::model::{ToolButton, ToolbarContent, election_presets};
+use crate::app::stage::toolbar::model::{Fold, ToolButton, ToolbarContent, election_presets};
 use crate::label;
 use crate::raft::Family;
 use crate::report::wording::language;
 use yew::prelude::*;
 
-pub fn action_buttons(run: RunContext<'_>, buttons: &[ToolButton], on_effect: &Callback<Effect>) -> Html {
+fn action_buttons(run: RunContext<'_>, buttons: &[ToolButton], on_effect: &Callback<Effect>) -> Html {
     let render_button = |ToolButton { name, text, effect, fold }| {
         let is_active = matches!(effect, Effect::Toolbar(ToolbarMsg::Use(tool)) if run.toolbar.tool() == Some(tool));
         let unavailable = matches!(effect, Effect::Toolbar(msg) if run.is_unavailable(msg));
@@ -68,6 +69,16 @@ fn view_options(run: RunContext<'_>, on_effect: &Callback<Effect>) -> Vec<Switch
     vec![simple_option, (label!("view-protocol"), is_protocol_view, toggle_view)]
 }
 
+/// The options of the switch that begins an election by hand with another number of nodes.
+fn size_options(run: RunContext<'_>, on_effect: &Callback<Effect>) -> Vec<SwitchOption> {
+    let option = |count| {
+        let is_selected = run.session.is_some_and(|session| session.sim().replicas() == count);
+        let begin = on_effect.reform(move |()| Effect::Election(ElectionMsg::Begin(count)));
+        (label!("election-size", count), is_selected, begin)
+    };
+    election::model::SIZES.map(option).into()
+}
+
 pub fn toolbar(
     run: RunContext<'_>,
     ToolbarContent { buttons, hint }: ToolbarContent,
@@ -77,10 +88,16 @@ pub fn toolbar(
 ) -> Html {
     let has_actions = run.offers_actions();
     let has_switches = !browser::is_embedded() && controls.has_view_switches;
-    let switches = [
-        (label!("switch-protocol"), protocol_options(run, on_protocol)),
-        (label!("switch-view"), view_options(run, on_effect)),
-    ];
+    let switches = if controls.is_by_hand {
+        vec![(label!("setting-nodes"), size_options(run, on_effect))]
+    } else {
+        vec![
+            (label!("switch-protocol"), protocol_options(run, on_protocol)),
+            (label!("switch-view"), view_options(run, on_effect)),
+        ]
+    };
+    // A narrow toolbar keeps its switches unless a button needs their place.
+    let has_fixed_button = buttons.iter().any(|button| button.fold != Some(Fold::OnTablet));
     let switches: Vec<_> = switches.into_iter().filter(|(_, options)| has_switches && !options.is_empty()).collect();
     let on_select = Callback::from(|option_callback: Callback<()>| option_callback.emit(()));
     let (tool, election_presets) = (run.toolbar.tool(), election_presets(run));
@@ -88,7 +105,7 @@ pub fn toolbar(
         <div
             class={classes!(
                 "toolbar",
-                has_actions.then_some("with-tools"),
+                (has_actions && has_fixed_button).then_some("with-tools"),
                 hint.is_some().then_some("with-hint"),
                 (hint.is_some() && tool.is_none()).then_some("with-refusal"),
                 (!election_presets.is_empty()).then_some("with-contests"),
@@ -97,7 +114,7 @@ pub fn toolbar(
             if has_actions {
                 { action_buttons(run, &buttons, on_effect) }
                 if run.challenge_attempt().is_none() {
-                    { setup_menu(run, &buttons, &switches, on_effect) }
+                    { setup_menu(run, controls, &buttons, &switches, on_effect) }
                 }
                 <Hint
                     text={hint}

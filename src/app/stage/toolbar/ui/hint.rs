@@ -19,13 +19,13 @@ pub struct HintProps {
 }
 
 #[derive(PartialEq, Eq, Properties)]
-pub struct ToolFocusProps {
-    pub pending_tool: Option<NodeTool>,
+struct ToolFocusProps {
+    pending_tool: Option<NodeTool>,
 }
 
 /// An action that was started by keyboard moves the focus to its targets, and back to its button when it ends.
 #[component]
-pub fn ToolFocus(ToolFocusProps { pending_tool }: &ToolFocusProps) -> Html {
+fn ToolFocus(ToolFocusProps { pending_tool }: &ToolFocusProps) -> Html {
     use_effect_with(*pending_tool, |&pending_tool| {
         let focused_button = pending_tool.and_then(|_| gloo_utils::document().query_selector(".tools :focus").ok()?);
         if focused_button.is_some() {

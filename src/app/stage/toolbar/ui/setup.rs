@@ -5,10 +5,12 @@ use crate::app::common::ui::button::{Button, ButtonKind};
 use crate::app::common::ui::controls::click_handler;
 use crate::app::common::ui::dropdown::{Dropdown, checkbox_item, menu_item, radio_item};
 use crate::app::common::view::options::RunOption;
+use crate::app::stage::election;
 use crate::app::stage::run::model::branch_message::BranchMsg;
 use crate::app::stage::run::model::comparison::ComparisonTarget;
 use crate::app::stage::run::model::context::RunContext;
-use crate::app::stage::run::model::effect::Effect;
+use crate::app::stage::run::model::controls::Controls;
+use crate::app::stage::run::model::effect::{Effect, ElectionMsg};
 use crate::app::stage::run::model::view_state::Overlay;
 use crate::app::stage::toolbar::model::{Fold, ToolButton};
 use crate::label;
@@ -65,11 +67,12 @@ pub const fn fold_class(fold: Fold) -> &'static str {
 
 pub fn setup_menu(
     run: RunContext<'_>,
+    controls: Controls,
     buttons: &[ToolButton],
     switches: &[Switch],
     on_effect: &Callback<Effect>,
 ) -> Html {
-    let has_panels = run.is_sandbox() && !browser::is_embedded();
+    let has_panels = run.is_sandbox() && !controls.is_by_hand && !browser::is_embedded();
     let folded_button = |ToolButton { text, effect, fold, .. }: &ToolButton| {
         let unavailable = matches!(*effect, Effect::Toolbar(msg) if run.is_unavailable(msg));
         let onclick = click_handler(effect.clone(), on_effect);
@@ -108,6 +111,10 @@ pub fn setup_menu(
                 <hr class="folded" />
                 { option_items(run, on_effect) }
                 { panel_items(on_effect) }
+                if run.session.is_some_and(|session| election::model::can_show(&session.run())) {
+                    <hr />
+                    { menu_item(label!("election-enter"), click_handler(Effect::Election(ElectionMsg::Enter), on_effect)) }
+                }
             }
         </Dropdown>
     }

@@ -7,7 +7,7 @@ use crate::app::shell::model::app::AppMsg;
 use crate::app::shell::model::message::PageMsg;
 use crate::app::stage::playback::model::player::PlaybackMsg;
 use crate::app::stage::run::model::branch_message::BranchMsg;
-use crate::app::stage::run::model::effect::{Effect, NoteEdit};
+use crate::app::stage::run::model::effect::{Effect, ElectionMsg, NoteEdit};
 use crate::app::stage::run::model::toolbar::ToolbarMsg;
 use crate::app::stage::saved_runs::model::current::RunsMsg;
 
@@ -75,7 +75,10 @@ kinds! {
         effect!(Effect::ToggleOption(_)),
         effect!(Effect::ReturnToOriginal),
         effect!(Effect::GoToChapter(_) | Effect::GoToWalkthroughStep(_) | Effect::StartFollowUp),
-        effect!(Effect::RestartElection),
+        effect!(Effect::Election(ElectionMsg::StartAgain)),
+        effect!(Effect::Election(ElectionMsg::Enter)),
+        effect!(Effect::Election(ElectionMsg::OpenInSandbox)),
+        effect!(Effect::Election(ElectionMsg::Begin(_))),
         effect!(Effect::SkipBeats | Effect::PlayBeats),
         effect!(Effect::AskLive),
         effect!(Effect::ShowLiveCode(_)),
@@ -114,6 +117,7 @@ kinds! {
         page!(PageMsg::UndoOrRedo(..)) | effect!(Effect::ToggleProse | Effect::CloseLiveQuestion) => "a key leads to it",
         page!(PageMsg::BeginLesson(..) | PageMsg::StartGoal(_) | PageMsg::WhatIf(WhatIfMsg::OpenDesign { .. })) => "only a link leads to it",
         effect!(Effect::Runs(RunsMsg::Address(_) | RunsMsg::OpenUnsaved(_))) => "a link or the history leads to it",
+        effect!(Effect::Election(ElectionMsg::GoBack) | Effect::Toolbar(ToolbarMsg::FireTimer(_))) => "the election gives other presses this meaning",
         page!(PageMsg::ShowSearchTarget(_)) => "the list of lessons leads to it",
         effect!(Effect::Runs(RunsMsg::OpenSaved(_) | RunsMsg::DeleteSaved(_))) => "the list of lessons leads to it",
         effect!(Effect::Begin(_) | Effect::PlayBranch { .. } | Effect::Notify(_)) => "a feature returns it",

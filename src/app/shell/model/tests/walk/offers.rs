@@ -39,11 +39,12 @@ use crate::app::shell::model::page::Page;
 use crate::app::shell::model::places::{NavigationMsg, Place};
 use crate::app::shell::model::shortcuts::{Key, Shortcut};
 use crate::app::stage::cluster::model::actions::{ClusterAction, Selected};
+use crate::app::stage::election::model::can_show;
 use crate::app::stage::playback::model::bulk::{Bulk, Scope};
 use crate::app::stage::playback::model::player::{Pace, PlaybackMsg};
 use crate::app::stage::run::model::branch_message::BranchMsg;
 use crate::app::stage::run::model::comparison::ComparisonTarget;
-use crate::app::stage::run::model::effect::{Effect, NoteEdit};
+use crate::app::stage::run::model::effect::{Effect, ElectionMsg, NoteEdit};
 use crate::app::stage::run::model::lesson_player::LessonMsg;
 use crate::app::stage::run::model::protocol_view::{Pane, ProtocolMsg};
 use crate::app::stage::run::model::toolbar::{NodeTool, ToolbarMsg};
@@ -254,10 +255,20 @@ fn inspector(visitor: &Visitor) -> Vec<Press> {
 
 fn election(visitor: &Visitor) -> Vec<Press> {
     let page = visitor.page();
-    let Some(session) = page.runs.election().filter(|_| is_on_stage(page)) else { return Vec::new() };
+    let Some(session) = page.runs.election().filter(|_| is_on_stage(page)) else {
+        let can_enter = sandbox_session(page).is_some_and(|session| can_show(&session.run()));
+        return send_all(can_enter.then_some(Effect::Election(ElectionMsg::Enter)));
+    };
     let selections = subjects(session).map(|subject| Effect::View(ViewMsg::Select(Some(subject))));
     let steps = [PlaybackMsg::Step { is_event: true }, PlaybackMsg::Back { is_event: true }].map(Effect::Playback);
-    send_all(selections.chain(steps).chain([Effect::Branches(BranchMsg::Undo), Effect::RestartElection]))
+    let buttons = page.source().toolbar_content().buttons.into_iter().map(|button| button.effect);
+    let others = [
+        Effect::Branches(BranchMsg::Undo),
+        Effect::Toolbar(ToolbarMsg::DeliverAll),
+        Effect::Playback(PlaybackMsg::PlayPause),
+        Effect::Election(ElectionMsg::Begin(if session.sim().replicas() == 3 { 7 } else { 3 })),
+    ];
+    send_all(selections.chain(steps).chain(buttons).chain(others))
 }
 
 fn playback(visitor: &Visitor) -> Vec<Press> {

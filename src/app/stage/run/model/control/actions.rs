@@ -84,7 +84,8 @@ impl RunControl<'_> {
         if !has_task {
             self.lesson_player.leave();
         }
-        let has_new_branch = previous_branch != session.branch();
+        // An election by hand shows no branches.
+        let has_new_branch = previous_branch != session.branch() && self.runs.election().is_none();
         *self.notice =
             schedule_at_us.map(Notice::Planned).or(has_new_branch.then_some(Notice::OtherFuture(previous_branch)));
         self.compared_run.take_if(|compared_run| compared_run.is_from_lesson());

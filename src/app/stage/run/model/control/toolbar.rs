@@ -78,6 +78,7 @@ impl RunControl<'_> {
             (ToolbarMsg::Tie, _) => {
                 return self.start_contested_election(tie_commands(session), "toolbar-no-tie", environment);
             }
+            (ToolbarMsg::FireTimer(node), _) => return self.fire_timer(node, environment),
             (ToolbarMsg::SplitVote, _) => return self.time_out_all(environment),
             (ToolbarMsg::Pick(node), Some(NodeTool::Write)) => match leader_on_side_of(sim, node) {
                 Some(leader) => ClusterAction::WriteHere(leader),
@@ -112,6 +113,18 @@ impl RunControl<'_> {
             _ => {
                 self.toolbar.cancel();
                 self.view_state.select(Some(Selected::Node(node)));
+            }
+        }
+    }
+
+    fn fire_timer(&mut self, node: ReplicaId, environment: &mut dyn PageEnvironment) {
+        let Some(session) = self.runs.session() else { return };
+        let sim = session.sim();
+        match sim.campaign(node).or_else(|| sim.heartbeat(node)) {
+            Some(event) => self.perform_actions([Command::RunNow { event }], environment),
+            None => {
+                let refusal_id = if sim.replica(node).is_none() { "toolbar-node-down" } else { "toolbar-no-timer" };
+                self.refuse(label!(refusal_id, node = wording::node(session, node)));
             }
         }
     }

@@ -243,21 +243,21 @@ impl MessageNamer {
             }
             NetworkMessage::Reply(reply) => match reply.status {
                 ReplyStatus::Committed { .. } => {
-                    message_name.outcome = Some(ReplyOutcome::new(Sign::Yes, label!("rpc-committed")))
+                    message_name.outcome = Some(ReplyOutcome::new(Sign::Yes, label!("rpc-committed")));
                 }
                 ReplyStatus::Declined { leader: Some(leader) } if self.has_numbered_nodes => {
                     message_name.outcome =
                         Some(ReplyOutcome::new(Sign::No, label!("rpc-redirect", node = leader.0 + 1)));
                 }
                 ReplyStatus::Declined { .. } => {
-                    message_name.outcome = Some(ReplyOutcome::new(Sign::No, label!("rpc-not-leader")))
+                    message_name.outcome = Some(ReplyOutcome::new(Sign::No, label!("rpc-not-leader")));
                 }
                 ReplyStatus::Answered { value, .. } if let Some(&key) = self.request_keys.get(&(to, reply.number)) => {
                     let result = value.map_or_else(|| label!("rpc-no-value"), |value| language().write(key, value));
                     message_name.outcome = Some(ReplyOutcome::new(Sign::Yes, result));
                 }
                 ReplyStatus::OutcomeUnknown => {
-                    message_name.outcome = Some(ReplyOutcome::new(Sign::Unknown, label!("rpc-unknown")))
+                    message_name.outcome = Some(ReplyOutcome::new(Sign::Unknown, label!("rpc-unknown")));
                 }
                 _ => {}
             },

@@ -65,7 +65,7 @@ test("the keyboard alone follows the tour, steps through an election, shares it 
   // The instruction stays the same, and is not repeated.
   await press(page, "Enter", ".message.ask", /^Node 3 is a candidate with 2 votes.*\n(?!.*Select).*\nNode 3: “I haven’t won yet.*$/);
   await press(page, "Enter", ".message.answer", /^.*\nNode \d: “Node 3 gets my vote.*$/);
-  await press(page, "Enter", ".message", /^Node 3 is the leader.*\n.*\nNode 3: “I’ve won.*$/);
+  await press(page, "Enter", ".message", /^Node 3 is the leader.*\n.*\nDeliver its heartbeats.*\nNode 3: “I’ve won.*$/);
 
   await select(button(page, "Share"), ".drawer h1");
   await select(button(page, "Copy link"), "button:has-text('Copied')", /^Copied$/);

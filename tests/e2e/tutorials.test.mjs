@@ -70,6 +70,10 @@ test("an election is contested, finished, shared and split [quick]", async (t) =
 
   await click("Close", "See what a leader does");
   await election.shows(page, "Node 4 gave up");
+  await click("Start again", 2, 4, [2, 1], [1, 2], [4, 1], "Try without this rule", [1, 4], [2, 3], [4, 3], [3, 2], [3, 4]);
+  assert.equal((await leaders(page)).length, 2);
+  await click("Back to the original run");
+  await election.shows(page, "Each node can vote");
   await click("Start again", 1, 2, 3, [1, 4], [2, 5]);
   await election.shows(page, "The vote is split");
 });

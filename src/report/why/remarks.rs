@@ -248,6 +248,25 @@ pub fn general_reason(inquiry: &Inquiry, chain: &Chain) -> Option<String> {
         (Topic::Violation, &[change], _) if chain.links.iter().any(is_deviation) => Some(rule_change_argument(change)),
         (Topic::Violation, ..) if has_lost_data => Some(disk_assumption()),
         (Topic::Violation, [], _) if is_stale_read && protocol.has_leases() => Some(label!("cause-lease-assumption")),
+        (Topic::Loss, changes, _) => {
+            let (sim, entry) = (session.sim(), chain.entry?);
+            let is_overwritten = chain.links.iter().any(|chain_link| {
+                matches!(chain_link.event, Event::Lost { how: Loss::Truncated(_), .. } | Event::Committed { .. })
+            });
+            // Losing an entry is safe if it was never committed.
+            let is_safe = violation.is_none()
+                && sim.ever_committed(entry.offset).is_none_or(|committed_entry| committed_entry.epoch != entry.term);
+            if is_safe && !changes.is_empty() {
+                return Some(label!(
+                    "cause-allowed-loss",
+                    entry_word = terminology.entry,
+                    protocol = terminology.protocol
+                ));
+            }
+            (is_overwritten && is_safe).then(|| {
+                label!("cause-uncommitted-reason", entry_word = terminology.entry, entries_word = terminology.entries)
+            })
+        }
         // The remaining reasons quote the standard rules, so none is given if any rule was changed.
         (Topic::Violation | Topic::Stall | Topic::Read, ..) | (_, [_, ..], _) => None,
         // `pulls` is true for KRaft, whose followers fetch from the leader.
@@ -257,18 +276,6 @@ pub fn general_reason(inquiry: &Inquiry, chain: &Chain) -> Option<String> {
             request_rule(request, terminology.pulls).map(|message_id| label!(message_id))
         }
         (Topic::Result, ..) => result_rule(inquiry.result()?.0, terminology.pulls).map(|message_id| label!(message_id)),
-        (Topic::Loss, ..) => {
-            let (sim, entry) = (session.sim(), chain.entry?);
-            let is_overwritten = chain.links.iter().any(|chain_link| {
-                matches!(chain_link.event, Event::Lost { how: Loss::Truncated(_), .. } | Event::Committed { .. })
-            });
-            // Losing an entry is safe if it was never committed.
-            let is_safe = violation.is_none()
-                && sim.ever_committed(entry.offset).is_none_or(|committed_entry| committed_entry.epoch != entry.term);
-            (is_overwritten && is_safe).then(|| {
-                label!("cause-uncommitted-reason", entry_word = terminology.entry, entries_word = terminology.entries)
-            })
-        }
         _ if let Event::Defeated { is_split: true, term, .. } = last_link.event => Some(rivalry_reason(session, term)),
         (Topic::Defeat, ..) => chain.links.iter().find_map(|chain_link| match chain_link.event {
             Event::Rejected { note, .. } => Some(language().rule_of(&note).to_owned()),

@@ -35,6 +35,7 @@ mod outcomes;
 mod pauses;
 mod presses;
 mod previews;
+mod refusals;
 mod replicas;
 mod report;
 mod requests;

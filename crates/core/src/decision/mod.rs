@@ -10,6 +10,7 @@ mod event;
 mod no_effect;
 mod outcome;
 mod reason;
+mod refusal;
 mod replay;
 mod standard;
 mod twin;
@@ -18,6 +19,7 @@ pub use checks::{Checks, Compared, NamedCheck, is_enforced};
 pub use no_effect::{FutileDelivery, NoEffect, repeats_vote};
 pub use outcome::Outcome;
 pub use reason::{deciding_check, verdict};
+pub use refusal::{Refusal, run_without};
 pub use replay::Replay;
 pub use standard::Departure;
 

@@ -73,9 +73,8 @@ impl Session {
         self.push_undo(edit, before.history.now().steps(), Reversal::Restore(before));
     }
 
-    /// Records an edit that starts a branch with `command`. The state `before` is kept as the parent.
-    fn record_fork(&mut self, edit: Edit, before: Rc<Branch>, command: Option<Command>) {
-        let (step, at_us) = (before.history.now().steps(), before.playhead_us);
+    /// Records an edit that starts a branch with `command`, at a step and a time. The state `before` is kept as the parent.
+    fn record_fork(&mut self, edit: Edit, before: Rc<Branch>, (step, at_us): (u64, u64), command: Option<Command>) {
         let fork = command.map(|command| Fork { from: self.branch(), step, at_us, command });
         self.insert_branch(Rc::clone(&before));
         self.branch_header = BranchHeader { id: self.next_branch_id, name: String::new(), fork };
@@ -104,7 +103,8 @@ impl Session {
         let before = self.current_branch_state();
         self.act_in_place(command)?;
         if starts_branch {
-            self.record_fork(Edit::Act(command), before, Some(command));
+            let moment = (before.history.now().steps(), before.playhead_us);
+            self.record_fork(Edit::Act(command), before, moment, Some(command));
         } else {
             self.record_edit(Edit::Act(command), before);
         }
@@ -161,19 +161,24 @@ impl Session {
     }
 
     /// Adds a [detached](Self::detached) copy that has since been played further as a new branch. The session switches
-    /// to that branch, but stays at this moment, so that the user can watch the continuation.
-    pub fn graft(&mut self, continuation: Self, name: String) -> Result<(), ActError> {
+    /// to that branch at `fork_position`, or else at this moment, so that the user can watch the continuation. The branch
+    /// that it leaves stays at this moment.
+    pub fn graft(&mut self, fork_position: Option<u64>, continuation: Self, name: String) -> Result<(), ActError> {
         if self.other_branches.len() + 1 >= BRANCHES_MAX {
             return Err(ActError::TooManyBranches);
         }
-        let (step, at_us, branch) = (self.position(), self.playhead_us, self.current_branch_state());
+        let branch = self.current_branch_state();
+        if let Some(position) = fork_position {
+            self.seek(position);
+        }
+        let (step, at_us) = (self.position(), self.playhead_us);
         // The fork names the first command that the continuation leaves out, or else the first that it adds.
         let first_missing = |run: &Self, other: &Self| {
             let mut later_commands = run.commands().iter().filter(|placed| placed.step >= step);
             later_commands.find(|placed| !other.commands().contains(placed)).map(|placed| placed.command)
         };
         let fork_command = first_missing(self, &continuation).or_else(|| first_missing(&continuation, self));
-        self.record_fork(Edit::Graft, branch, fork_command);
+        self.record_fork(Edit::Graft, branch, (step, at_us), fork_command);
         self.branch_header.name = name;
         self.history = continuation.history;
         self.forget_steps_after(step);
@@ -257,7 +262,8 @@ impl Session {
         let before = self.current_branch_state();
         self.schedule_without_undo(plan)?;
         if starts_branch {
-            self.record_fork(Edit::Plan(plan.command), before, Some(plan.command));
+            let moment = (before.history.now().steps(), before.playhead_us);
+            self.record_fork(Edit::Plan(plan.command), before, moment, Some(plan.command));
         } else {
             self.record_edit(Edit::Plan(plan.command), before);
         }

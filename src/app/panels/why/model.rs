@@ -6,7 +6,8 @@
 use crate::app::stage::playback::model::moment::ExactMoment;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::view_state::Overlay;
-use crate::cause::{Inquiry, Investigation, Topic};
+use crate::cause::{Chain, Event, Inquiry, Investigation, Topic};
+use crate::decision::Refusal;
 use crate::label;
 use crate::outcome::{NextLeaders, is_leadership_open, next_leaders};
 use crate::report::narration::headline::headline;
@@ -43,6 +44,8 @@ pub struct Explanation {
     pub topics: Vec<Topic>,
     /// The chain of causes for the open question, and the replays that test them.
     pub investigation: Investigation,
+    /// The last refusal in that chain that one rule has decided.
+    pub refusal: Option<Refusal>,
     pub shows_all_events: bool,
     /// The lesson that explains the headline of that moment.
     pub lesson_id: Option<&'static str>,
@@ -61,6 +64,14 @@ pub struct WhyState {
 
 fn run_version(session: &Session) -> (u32, usize) {
     (session.branch(), session.commands().len())
+}
+
+fn refusal_in(chain: &Chain, session: &Session) -> Option<Refusal> {
+    if chain.topic == Topic::Uncommitted {
+        return Refusal::of_commit(session, chain.entry?.offset);
+    }
+    let mut rejections = chain.links.iter().rev().filter(|link| matches!(link.event, Event::Rejected { .. }));
+    rejections.find_map(|link| Refusal::at(session, link.step))
 }
 
 /// Ends the URL parameter if the user has moved away from the moment of the question, so that the run stays at its own.
@@ -108,6 +119,7 @@ impl WhyState {
         let topics = inquiry.topics();
         let investigation = topic.iter().chain(&topics).find_map(|&topic| inquiry.investigate(topic))?;
         self.explanation = Some(Explanation {
+            refusal: refusal_in(&investigation.chain, session),
             inquiry,
             topics,
             investigation,
@@ -152,6 +164,7 @@ impl WhyState {
             (WhyMsg::Open, _) => return self.explain(None, session).map(|()| Effect::Show(Overlay::Why)),
             (WhyMsg::Ask(topic), Some(explanation)) => {
                 explanation.investigation = explanation.inquiry.investigate(topic)?;
+                explanation.refusal = refusal_in(&explanation.investigation.chain, explanation.inquiry.session());
             }
             (WhyMsg::ShowAll(shows_all_events), Some(explanation)) => explanation.shows_all_events = shows_all_events,
             (WhyMsg::Continue, Some(explanation)) => explanation.investigation.advance(SLICE_EVENTS),

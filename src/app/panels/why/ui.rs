@@ -154,7 +154,14 @@ fn answer(
             </div>
             <p class="do">
                 { for remedy_names.enumerate().map(replay_button) }
-                <Button onclick={on_effect.reform(|_| Effect::Show(Overlay::None))}>{ label!("panel-close") }</Button>
+                if let Some(offer) = run.rule_offer(|_| explanation.refusal) {
+                    <Button onclick={click_handler(offer.effect, on_effect)}>{ offer.text }</Button>
+                }
+                <Button
+                    onclick={on_effect.reform(|_| Effect::Show(Overlay::None))}
+                >
+                    { label!("panel-close") }
+                </Button>
             </p>
             <ul class="questions" aria-label={label!("why-others")}>
                 if is_leadership_open(inquiry.session().sim()) {

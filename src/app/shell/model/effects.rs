@@ -62,6 +62,8 @@ impl Page {
             Effect::Runs(msg) => self.open(msg, environment),
             Effect::OpenExample(link) => self.open_example(link, environment),
             Effect::ToggleOption(option) => option_change::toggle_option(self, option, environment),
+            Effect::TryWithoutRule(refusal) => option_change::try_without_rule(self, refusal, environment),
+            Effect::ShowCounterexample(rule) => option_change::show_counterexample(self, rule, environment),
             Effect::ReturnToOriginal => option_change::return_to_original(self, environment),
             Effect::Begin(run) => self.begin_run(*run, environment),
             Effect::ShowWalkthroughStep(step) => self.control().show_step(&step, environment),

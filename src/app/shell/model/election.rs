@@ -77,7 +77,7 @@ impl Page {
     }
 
     /// Shows an election that no link has led to. It gets its own entry in the browser's history.
-    fn replace_with_election(&mut self, session: Session, environment: &mut dyn PageEnvironment) {
+    pub(super) fn replace_with_election(&mut self, session: Session, environment: &mut dyn PageEnvironment) {
         let route =
             Route { fragment: election_fragment(&session.run()), ..self.runs.route.to_subject(Subject::Election) };
         self.save_run(environment);

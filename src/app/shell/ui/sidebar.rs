@@ -92,7 +92,7 @@ fn card_or_narration(
     let definition = glossary_entry.map(|(_name, definition)| definition);
     let source = page.source();
     if source.controls().is_by_hand {
-        return Some(election::ui::panel(&context));
+        return Some(election::ui::panel(&context, &callbacks.why));
     }
     if let Some(card) = card {
         if let Some(claim) = &page.lesson_tracker.offered_claim {

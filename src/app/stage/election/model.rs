@@ -3,10 +3,13 @@
 use crate::app::stage::cluster::model::actions::{ClusterAction, Selected};
 use crate::app::stage::playback::model::player::PlaybackMsg;
 use crate::app::stage::run::model::branch_message::BranchMsg;
+use crate::app::stage::run::model::context::RunContext;
 use crate::app::stage::run::model::effect::{Effect, ElectionMsg};
+use crate::app::stage::run::model::offer::Offer;
 use crate::app::stage::run::model::paging::Paging;
 use crate::app::stage::run::model::toolbar::{NodeTool, ToolbarMsg};
 use crate::app::stage::run::model::view_state::ViewMsg;
+use crate::decision::Refusal;
 use crate::label;
 use crate::raft::{Family, Traffic, Verdict};
 use crate::report::narration::winner::standing_win;
@@ -61,14 +64,20 @@ fn next_message(sim: &Sim) -> Option<FlightName> {
     Some((key.from, key.to, key.number, key.is_copy))
 }
 
-/// Whether a node has just won, and its first heartbeats are still on their way.
+/// Whether a node has just won without harm, and its first heartbeats are still on their way.
 pub fn awaits_heartbeats(session: &Session) -> bool {
-    standing_win(session).is_some_and(|(winner, _)| {
+    let is_safe = session.sim().violations().is_empty();
+    standing_win(session).filter(|_| is_safe).is_some_and(|(winner, _)| {
         session
             .sim()
             .flights()
             .any(|(key, flight)| key.from == winner && flight.message.summary().traffic() != Traffic::Votes)
     })
+}
+
+/// *Try without this rule*, while a node's refusal is on screen.
+pub fn rule_offer(run: RunContext<'_>) -> Option<Offer> {
+    run.callout.and_then(|_| run.rule_offer(|session| Refusal::at(session, session.position())))
 }
 
 /// Whether *Undo* reverses an edit. A link has no such history, and the user may be looking at an earlier step.

@@ -5,7 +5,7 @@
 //! clusters and compare the results.
 
 use super::{Member, Sim};
-use crate::raft::{AnyDisk, AnyReplica, Replica, ReplicaId};
+use crate::raft::{AnyDisk, AnyReplica, Replica, ReplicaId, Rule};
 use std::sync::Arc;
 
 /// A saved copy of one node's protocol state: its replica if it is running, or else its disk.
@@ -49,6 +49,18 @@ impl Sim {
             }
             (Some(Member::Down { disk, .. }), Some(State::Stopped(other))) => disk.clone_from(other),
             _ => {}
+        }
+        sim
+    }
+
+    /// A copy of the cluster in which node `id` no longer follows a rule. The settings must not have quorum sizes.
+    #[must_use]
+    pub fn without_rule(&self, id: ReplicaId, rule: Rule) -> Self {
+        let mut sim = self.clone();
+        Arc::make_mut(&mut sim.settings).protocol.switch(rule, /* is_on */ false);
+        if let Some(Member::Up(driver)) = sim.members.get_mut(id.index()) {
+            let (replica, _) = driver.client_mut().replica_mut();
+            sim.settings.protocol.apply_changes_to(replica);
         }
         sim
     }

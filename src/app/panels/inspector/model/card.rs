@@ -14,6 +14,7 @@ use crate::app::stage::run::model::context::RunContext;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::offer::Offer;
 use crate::app::stage::run::model::view_state::{Overlay, ViewMsg, Viewpoint};
+use crate::decision::Refusal;
 use crate::executor::NEVER;
 use crate::raft::{ReplicaId, RoleKind, Rpc, Traffic, Verdict};
 use crate::report::flights::{find_flight, message_of};
@@ -119,6 +120,7 @@ fn event_card(run: RunContext<'_>, session: &Session, event: EventView) -> Inspe
             inspection
                 .actions
                 .push(Offer::new(label!("inspector-change"), Effect::InspectAt(event_number - 1, event_name)));
+            inspection.actions.extend(run.rule_offer(|session| Refusal::at(session, event_number)));
         }
         (EventStatus::Pending, Some(message @ (_, receiver, ..))) => {
             // Outside a challenge, holding and duplicating are under *More*.
@@ -159,6 +161,12 @@ fn election_timer_offer(run: RunContext<'_>, sim: &Sim, subject: Selected) -> Op
         label!("inspector-times-out", time = language().time(timer_event.at_us)),
         Effect::Inspect(timer_name),
     ))
+}
+
+/// For a selected entry that a leader has refused to commit: *Try without this rule*.
+fn commit_rule_offer(run: RunContext<'_>, subject: Selected) -> Option<Offer> {
+    let (Selected::Entry(offset) | Selected::EntryOn(_, offset)) = subject else { return None };
+    run.rule_offer(|session| Refusal::of_commit(session, offset))
 }
 
 /// Adds the user's open requests to the description of a node.
@@ -229,7 +237,7 @@ impl Inspection {
             title: if subject == Selected::Partition { label!("toolbar-partition") } else { details.title.clone() },
             text: list_of_requests(run, subject)
                 .unwrap_or_else(|| with_open_requests(run, subject, details.reason.clone())),
-            actions: run.actions_on(subject),
+            actions: run.actions_on(subject).into_iter().chain(commit_rule_offer(run, subject)).collect(),
             timer_offer: election_timer_offer(run, session.sim(), subject),
             viewpoint_offer: match subject {
                 Selected::Node(id) if !run.lesson_player.has_task() => Some(node_view_offer(id)),

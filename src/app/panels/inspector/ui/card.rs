@@ -86,6 +86,22 @@ fn on_key_down(inspection: &Inspection, on_effect: &Callback<Effect>) -> Callbac
     })
 }
 
+#[derive(PartialEq, Eq, Properties)]
+struct ScrollToTopProps {
+    subject: String,
+}
+
+/// All cards share one element, so a new one would keep the scroll position of the last.
+#[component]
+fn ScrollToTop(ScrollToTopProps { subject }: &ScrollToTopProps) -> Html {
+    use_effect_with(subject.clone(), |_| {
+        if let Ok(Some(card)) = gloo_utils::document().query_selector(".inspector.selected") {
+            card.set_scroll_top(0);
+        }
+    });
+    Html::default()
+}
+
 pub fn inspector(
     inspection: &Inspection,
     &PanelContext { run, session, on_effect, on_sentence }: &PanelContext<'_>,
@@ -118,6 +134,7 @@ pub fn inspector(
                 aria-labelledby="inspector-title"
                 onkeydown={on_key_down(inspection, on_effect)}
             >
+                <ScrollToTop subject={inspection.title.clone()} />
                 <div class="inspector-bar">
                     <h2 id="inspector-title" data-announce={inspection.is_selected.then_some("true")}>
                         { inspection.title.clone() }

@@ -115,7 +115,9 @@ impl Sharing {
         {
             // An election begins without its moves.
             let run = if self.target() == Target::Start { run.at_start(run.seed) } else { run };
+            let original = self.route.view.get(COMPARE).filter(|_| self.target() != Target::Start);
             self.route = Route { fragment: election_fragment(&run), ..Subject::Election.into() };
+            self.route.view.set(COMPARE, original);
         }
         self
     }

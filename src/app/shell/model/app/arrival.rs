@@ -192,6 +192,7 @@ impl App {
         let session = if cause == RouteCause::Link { session } else { with_kept_note(session, &self.environment) };
         self.page.begin_election(session, &mut self.environment);
         self.page.runs.route = route.clone();
+        self.page.view_state.requested_comparison = route.view.get(COMPARE);
         self.page.synchronise(&mut self.environment);
         self.show_screen(route);
     }

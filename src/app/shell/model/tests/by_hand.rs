@@ -11,7 +11,9 @@ use crate::app::shell::model::shortcuts::{Key, Shortcut, key_message};
 use crate::app::stage::cluster::model::actions::Selected;
 use crate::app::stage::election::model::can_show;
 use crate::app::stage::election::model::paging;
+use crate::app::stage::election::model::rule_offer;
 use crate::app::stage::election::view::text::{ElectionText, election_text};
+use crate::app::stage::narration::model::differences::differences;
 use crate::app::stage::playback::model::player::PlaybackMsg;
 use crate::app::stage::run::model::branch_message::BranchMsg;
 use crate::app::stage::run::model::effect::NoteEdit;
@@ -20,8 +22,9 @@ use crate::app::stage::run::model::toolbar::{NodeTool, ToolbarMsg};
 use crate::app::stage::run::model::view_state::{Overlay, ViewMsg};
 use crate::app::stage::saved_runs::model::store;
 use crate::app::stage::toolbar::model::button;
+use crate::decision::Refusal;
 use crate::lesson::challenge::Tool;
-use crate::raft::{Family, ReplicaId};
+use crate::raft::{Family, ReplicaId, Rule};
 use crate::scenario::Run;
 use crate::session::BRANCHES_MAX;
 use crate::sim::{Command, FlightName};
@@ -452,4 +455,38 @@ fn a_digit_does_not_act_while_a_tool_is_armed() {
     let mut tab = elected(1);
     tab.send(Effect::Toolbar(ToolbarMsg::Use(NodeTool::Crash)));
     assert!(key_message(tab.page(), Key::Shortcut(Shortcut::Digit(0))).is_none());
+}
+
+#[test]
+fn a_refusal_is_tried_without_its_rule_and_the_way_back_outlasts_moves_a_reload_and_a_link() {
+    let mut tab = contested();
+    assert!(rule_offer(tab.page().context()).is_none());
+    tab.deliver(&[(4, 1)]);
+    let (original, stored) = (tab.moment(), store::list(&tab.storage));
+    tab.send(rule_offer(tab.page().context()).unwrap().effect);
+    assert!(differences(tab.page().context()).sentence.unwrap().starts_with("In standard Raft, node 1 said no here."));
+    tab.deliver(&[(2, 3), (1, 2), (3, 2), (1, 4), (3, 4)]);
+    assert!(!tab.page().session().unwrap().sim().violations().is_empty(), "{}", tab.text());
+    let reader = BrowserTab::open(&tab.shared());
+    tab.reload();
+    for mut tab in [tab, reader] {
+        assert!(tab.page().runs.election().is_some());
+        assert!(!tab.page().scene.as_ref().unwrap().changed_rules_notice.is_empty());
+        tab.send(Effect::ReturnToOriginal);
+        assert_eq!((tab.page().runs.election().is_some(), tab.moment()), (true, original.clone()));
+        assert!(store::list(&tab.storage).len() <= stored.len() && !tab.address().contains("compare"));
+    }
+}
+
+#[test]
+fn a_lesson_and_an_open_question_offer_no_trial() {
+    let mut author = contested();
+    author.deliver(&[(4, 1)]);
+    author.send(Effect::Show(Overlay::Share));
+    author.send(Effect::EditNote(NoteEdit::Text("Who wins?".to_owned())));
+    let any_refusal = |_: &_| Some(Refusal { position: 0, node: ReplicaId(0), rule: Rule::OneVote });
+    assert!(author.page().context().rule_offer(any_refusal).is_some());
+    for url in [author.shared().as_str(), "?lesson=who-leads"] {
+        assert!(BrowserTab::open(url).page().context().rule_offer(any_refusal).is_none(), "{url}");
+    }
 }

@@ -9,13 +9,15 @@ use crate::app::stage::cluster::view::arrows::MarkKind;
 use crate::app::stage::cluster::view::layout::SceneLayout;
 use crate::app::stage::cluster::view::placement::{Point, distance, interpolate};
 use crate::app::stage::cluster::view::scene::{Link, Node, Scene};
-use crate::app::stage::cluster::view::shapes::{point, translation};
+use crate::app::stage::cluster::view::shapes::{arrowhead, point, translation};
 use crate::label;
 use crate::raft::ReplicaId;
 use yew::prelude::*;
 
 /// In node radii.
 const FETCH_MARK_RADIUS: f64 = 0.24;
+/// The arrowhead with which the only blocked direction of a link runs into its wall, in node radii.
+const BLOCKED_HEAD_SIZE: f64 = 0.6;
 
 fn line(from: Point, to: Point) -> String {
     format!("M{}L{}", point(from), point(to))
@@ -40,7 +42,10 @@ pub fn link_line(
     let middle = layout.wall_centre(scene, link)?;
     let wall = layout.wall_ends(scene, link).map(|(start, end)| line(start, end))?;
     // Both directions of a link share one wall.
-    let has_wall = link.from < link.to || !scene.is_link_blocked(link.to, link.from);
+    let is_one_way = !scene.is_link_blocked(link.to, link.from);
+    let has_wall = link.from < link.to || is_one_way;
+    let (length, head_size) = (distance(from, to).max(1.0), BLOCKED_HEAD_SIZE * layout.radius);
+    let direction = ((to.0 - from.0) / length, (to.1 - from.1) / length);
     let subject = Selected::Link(link.from, link.to);
     let onclick = on_press.map(|on_press| {
         on_press.reform(move |event: MouseEvent| {
@@ -52,6 +57,9 @@ pub fn link_line(
     Some(html! {
         <g class="link">
             <path class="link-line" d={line(from, middle)} />
+            if is_one_way {
+                <path class="link-direction" d={arrowhead(middle, direction, head_size)} />
+            }
             if has_wall {
                 <g class="link-wall" role="button" tabindex="0" aria-label={name} {onclick}>
                     <path class="link-wall-band" d={wall.clone()} />

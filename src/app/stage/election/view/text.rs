@@ -1,6 +1,7 @@
 //! The text of an [election by hand](crate::app::stage::election): the headline and the line of the
 //! [narration](crate::report::narration), and an instruction.
 
+use crate::app::stage::election::model::awaits_heartbeats;
 use crate::cause::Topic;
 use crate::explain::{Contenders, reach};
 use crate::label;
@@ -31,6 +32,7 @@ fn instruction(session: &Session, topic: Topic) -> String {
     label!(match leaders[..] {
         _ if !has_majority => "election-select-restart",
         [] if has_arrows && session.position() == 1 => "election-select-rival",
+        [_] if topic == Topic::Leader && awaits_heartbeats(session) => "election-select-heartbeats",
         _ if has_arrows => "election-select-arrow",
         [_, _, ..] if is_partitioned => "election-select-heal",
         _ if is_partitioned && !sim.ids().any(|id| voters.is_majority(supporters(id))) => "election-select-heal",
@@ -42,7 +44,8 @@ fn instruction(session: &Session, topic: Topic) -> String {
         {
             "election-select-crash"
         }
-        [_, ..] => "election-select-leader",
+        [_] => "election-select-leader",
+        [_, _, ..] => "election-select-any-leader",
         [] if campaigners.is_empty() => "election-select-node",
         [] => "election-select-candidate",
     })

@@ -6,9 +6,12 @@ use crate::app::stage::narration::view::deviations::describe_difference;
 use crate::app::stage::narration::view::results::{ResultTable, result_table};
 use crate::app::stage::run::model::comparison::ComparedRun;
 use crate::app::stage::run::model::context::RunContext;
-use crate::app::stage::run::model::option_change::OptionChange;
+use crate::app::stage::run::model::option_change::{ChangeKind, OptionResults};
+use crate::app::stage::run::model::rule_trial::RuleTrial;
 use crate::app::stage::steps::view::move_names::series_name;
+use crate::decision::Refusal;
 use crate::moves::{Cell, Difference, Emphasis, Peculiarity, Rerun, Row, series_at};
+use crate::raft::Rule;
 use crate::report::narration::headline::{headline, headlines_on_one_subject};
 use crate::report::narration::leadership::winners;
 use crate::report::wording::{self, language};
@@ -20,6 +23,8 @@ use crate::{label, tr};
 pub struct Differences {
     pub table: Option<ResultTable>,
     pub sentence: Option<String>,
+    /// The disabled rule whose counterexample the sentence points to.
+    pub unrefuted_rule: Option<Rule>,
 }
 
 /// The runs that the user is comparing, unless their results would answer an open question.
@@ -92,10 +97,11 @@ fn of_comparison(session: &Session, compared_run: &ComparedRun) -> Differences {
             Some(rerun) => protocol_sentence(runs, rerun, &rows),
             None => parting_of_branches(session, compared_run),
         },
+        unrefuted_rule: None,
     }
 }
 
-fn of_option_change(repeated: &Session, change: &OptionChange) -> Option<String> {
+fn of_option_change(repeated: &Session, change: &OptionResults) -> Option<String> {
     let original = change.rerun.original();
     let options = differing_options(original.base(), repeated.base());
     let (opening, options_name) = match options[..] {
@@ -124,6 +130,32 @@ fn of_option_change(repeated: &Session, change: &OptionChange) -> Option<String>
     join([outcome, change.parting.map(Difference::Deviation).map(describe), renumbering])
 }
 
+/// Marks the event that goes differently without a rule, and says so if that has done no harm yet.
+fn of_rule_trial(session: &Session, trial: &RuleTrial) -> Differences {
+    let protocol = wording::words(session).protocol;
+    let is_at_difference = trial.is_at_difference(session);
+    let standard_decision = is_at_difference.then(|| {
+        let Some(Refusal { node, rule, .. }) = trial.refusal else { return label!("trial-differs") };
+        let label_id = match rule {
+            Rule::RefuseOldTerm | Rule::CheckPrev => "trial-rejected",
+            Rule::CountOwnTerm | Rule::OwnEpoch => "trial-withheld-commit",
+            _ => "trial-refused-vote",
+        };
+        wording::plain(session, &tr!(label_id, protocol, node))
+    });
+    let is_earlier = is_at_difference && trial.position < trial.original.position();
+    let is_safe = session.sim().violations().is_empty() && session.position() >= trial.position;
+    Differences {
+        table: None,
+        sentence: join([
+            is_earlier.then(|| label!("trial-earlier")),
+            standard_decision,
+            is_safe.then(|| label!("trial-safe-so-far")),
+        ]),
+        unrefuted_rule: is_safe.then_some(trial.rule),
+    }
+}
+
 pub fn differences(run: RunContext<'_>) -> Differences {
     if let Some((session, compared_run)) = compared_runs(run) {
         return of_comparison(session, compared_run);
@@ -131,7 +163,12 @@ pub fn differences(run: RunContext<'_>) -> Differences {
     // The sentence on an option tells of the whole run, and so of its future.
     match run.session.zip(run.toolbar.option_change.as_deref()) {
         Some((session, change)) if run.view_state.live_question.is_none() && !run.hides_predictions() => {
-            Differences { table: None, sentence: of_option_change(session, change) }
+            match &change.kind {
+                ChangeKind::Options(results) => {
+                    Differences { sentence: of_option_change(session, results), ..Differences::default() }
+                }
+                ChangeKind::Rule(trial) => of_rule_trial(session, trial),
+            }
         }
         _ => Differences::default(),
     }

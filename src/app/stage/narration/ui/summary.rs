@@ -131,15 +131,11 @@ pub fn NarrationPanel(props: &NarrationPanelProps) -> Html {
             if let Some(table) = &props.differences.table {
                 <ResultTableView table={table.clone()} />
             }
-            if let Some(sentence) = &props.differences.sentence {
-                <p class="says difference" data-announce="true">{ sentence.clone() }</p>
-            }
+            { difference_sentence(&props.differences, on_effect) }
             if let Some(glossary_definition) = &props.glossary_definition {
                 <p class="note" data-announce="true">{ glossary_definition.clone() }</p>
             }
-            <p
-                class="do"
-            >
+            <p class="do">
                 if let Some(kind) = props.watch_button {
                     <Button {kind} class="watch" onclick={on_effect.reform(|_| Effect::WatchFromStart)}>
                         { label!("page-watch") }
@@ -206,6 +202,26 @@ pub fn NarrationPanel(props: &NarrationPanelProps) -> Html {
                 <p class="note invitation">{ usage }</p>
             }
         </>
+    }
+}
+
+/// How the run differs from another, with the link to a counterexample if it lacks a rule.
+pub fn difference_sentence(differences: &Differences, on_effect: &Callback<Effect>) -> Html {
+    html! {
+        if let Some(sentence) = &differences.sentence {
+            <p class="says difference" data-announce="true">
+                { sentence.clone() }
+                if let Some(rule) = differences.unrefuted_rule {
+                    { " " }
+                    <Button
+                        kind={ButtonKind::Text}
+                        onclick={on_effect.reform(move |_| Effect::ShowCounterexample(rule))}
+                    >
+                        { label!("trial-counterexample") }
+                    </Button>
+                }
+            </p>
+        }
     }
 }
 

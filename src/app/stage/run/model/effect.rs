@@ -10,9 +10,10 @@ use crate::app::common::view::options::RunOption;
 use crate::app::stage::cluster::model::actions::ClusterAction;
 use crate::app::stage::playback::model::player::PlaybackMsg;
 use crate::app::stage::saved_runs::model::current::RunsMsg;
+use crate::decision::Refusal;
 use crate::lesson::story::Bidder;
 use crate::lesson::walkthrough::{Step, Walkthrough};
-use crate::raft::ReplicaId;
+use crate::raft::{ReplicaId, Rule};
 use crate::scenario::{ChosenEnding, Run};
 use crate::session::Session;
 use crate::sim::{Command, EventName, Plan};
@@ -69,7 +70,11 @@ pub enum Effect {
     Begin(Box<Run>),
     /// Repeats the run with an option the other way round.
     ToggleOption(RunOption),
-    /// Leaves a run that has been repeated with other options.
+    /// Repeats the run up to a refusal, without the rule behind it.
+    TryWithoutRule(Refusal),
+    /// Shows in *What if?* what goes wrong without a rule.
+    ShowCounterexample(Rule),
+    /// Leaves a run that has been repeated with other options, or without a rule.
     ReturnToOriginal,
     /// Previews one step of a [`Walkthrough`], a presentation made of moments of runs. If the user's own run passes
     /// through that moment, it is shown there.

@@ -27,6 +27,7 @@ pub mod reader;
 pub mod references;
 mod result;
 pub mod rhythm;
+pub mod rule_trial;
 pub mod scenario_chapters;
 pub mod side_effects;
 pub mod subject_actions;

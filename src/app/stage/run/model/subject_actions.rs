@@ -35,15 +35,18 @@ fn challenge_actions(replica: ReplicaId) -> [Offer<Vec<Command>>; 4] {
 }
 
 /// The actions that only the sandbox has, because a task counts and grades the plain commands.
-fn sandbox_actions(sim: &Sim, subject: Selected) -> Option<Offer<Vec<Command>>> {
+fn sandbox_actions(sim: &Sim, subject: Selected) -> Vec<Offer<Vec<Command>>> {
     match subject {
         Selected::Node(id) if is_running(sim, id) && sim.settings().protocol.answers_clients() => {
-            Some(Offer::with_key(label!("action-read-here"), 'R', vec![actions::read_at(id)]))
+            vec![Offer::with_key(label!("action-read-here"), 'R', vec![actions::read_at(id)])]
         }
         Selected::Message((from, to, ..)) if from != to && client_number(from).or(client_number(to)).is_none() => {
-            Some(Offer::with_key(label!("action-block-link"), 'B', actions::block_link(from, to).into()))
+            vec![
+                Offer::with_key(label!("action-block-link"), 'B', actions::block_link(from, to).into()),
+                Offer::with_key(label!("details-block-one-way"), 'O', vec![Command::SetCut { from, to, is_cut: true }]),
+            ]
         }
-        _ => None,
+        _ => Vec::new(),
     }
 }
 
@@ -88,7 +91,7 @@ impl RunContext<'_> {
             }
             *offer = Offer::with_key(label!(label_id), shortcut, offer.effect);
         }
-        let sandbox_offer = sandbox_actions(session.sim(), subject).filter(|_| self.acts_on_picture());
+        let sandbox_offers = sandbox_actions(session.sim(), subject).into_iter().filter(|_| self.acts_on_picture());
         let usual_offers =
             usual_offers.into_iter().map(|offer| offer.map(|action| self.commands(action, client_number)));
         // A selected node may get further buttons: those of `challenge_actions`, and one that opens *Disks*.
@@ -96,7 +99,7 @@ impl RunContext<'_> {
             node.filter(|&id| self.challenge_attempt().is_some() && session.sim().replica(id).is_some());
         let disk_node = node.filter(|_| self.offers_actions() && self.allows_any(&DISK_TOOLS));
         let offers = usual_offers
-            .chain(sandbox_offer)
+            .chain(sandbox_offers)
             .chain(challenge_node.into_iter().flat_map(challenge_actions))
             .filter(|offer| self.allows(&offer.effect))
             .map(|offer| offer.map(Effect::perform))

@@ -56,7 +56,7 @@ pub struct Toolbar {
     pub(super) picked_nodes: ReplicaSet,
     /// Why the last action or target was not accepted.
     pub(super) refusal: Option<String>,
-    /// If the run has just been repeated with another option: its original, and how it differs.
+    /// If the run has been repeated with another option or without a rule: its original, and how it differs.
     pub(crate) option_change: Option<Rc<OptionChange>>,
 }
 

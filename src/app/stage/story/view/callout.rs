@@ -252,7 +252,7 @@ pub fn story_callout(session: &Session, vocabulary: Vocabulary) -> Option<Callou
     decision_callout.or_else(|| narrator.candidacy_callout()).or_else(|| narrator.bid_callout())
 }
 
-/// The callout of an [election by hand](crate::app::stage::election): the story's for a vote under Raft's own rules, and
+/// The callout of an election by hand: the story's for a vote under Raft's own rules, and
 /// otherwise the usual one. A late message gets none, because the text beside the picture says why it is ignored.
 pub fn election_callout(session: &Session) -> Option<Callout> {
     let sim = session.sim();

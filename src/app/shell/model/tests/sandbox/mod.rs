@@ -36,6 +36,7 @@ mod undo;
 mod vote_counts;
 mod walls;
 mod watching;
+mod without_rule;
 mod writes;
 mod written_answers;
 

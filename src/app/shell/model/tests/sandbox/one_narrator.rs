@@ -18,12 +18,12 @@ impl Sandbox {
         format!("{} {}", narration.headline.plain(&[]), narration.brief.plain(&[])).trim_end().to_owned()
     }
 
-    fn first_flight(&self, from: u8, to: u8) -> DeliveryKey {
+    pub(super) fn first_flight(&self, from: u8, to: u8) -> DeliveryKey {
         let keys = self.sim().flights().map(|(key, _)| key);
         keys.filter(|key| (key.from.0 + 1, key.to.0 + 1) == (from, to)).min_by_key(|key| key.number).unwrap()
     }
 
-    fn deliver_between(&mut self, links: &[(u8, u8)]) {
+    pub(super) fn deliver_between(&mut self, links: &[(u8, u8)]) {
         links.iter().for_each(|&(from, to)| self.deliver_flight(self.first_flight(from, to)));
     }
 

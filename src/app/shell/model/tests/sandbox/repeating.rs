@@ -92,7 +92,7 @@ fn repeating_the_moves_of_random_presses_gives_the_same_run() {
         let moment = (original.position(), original.playhead_us());
         let (change, run) = OptionChange::repeat(original, original.base().clone(), moment).unwrap();
         let repeated = Session::from_run(run).unwrap();
-        assert_eq!(change.rerun.deviations(), [], "seed {seed}");
+        assert_eq!(change.results().unwrap().rerun.deviations(), [], "seed {seed}");
         assert_eq!(repeated.commands(), original.commands(), "seed {seed}: {presses:#?}");
         // Step can stop between two events of one instant, but a repetition runs all of them.
         let mut continued = original.clone();

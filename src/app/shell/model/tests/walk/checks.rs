@@ -417,7 +417,7 @@ fn the_original_run_can_be_opened(step: &Step<'_>) -> Verdict {
     let mut copy = Visit { page: page.clone(), browser: step.tab().storage.copy() };
     copy.send(Effect::ReturnToOriginal);
     let outline = |session: &Session| (session.base().protocol.clone(), session.commands().to_vec());
-    require_equal(&outline(change.rerun.original()), &outline(copy.session()))
+    require_equal(&outline(change.original()), &outline(copy.session()))
 }
 
 fn no_run_reaches_the_host(step: &Step<'_>) -> Verdict {

@@ -74,6 +74,7 @@ kinds! {
         effect!(Effect::OpenExample(_)),
         effect!(Effect::ToggleOption(_)),
         effect!(Effect::ReturnToOriginal),
+        effect!(Effect::TryWithoutRule(_) | Effect::ShowCounterexample(_)),
         effect!(Effect::GoToChapter(_) | Effect::GoToWalkthroughStep(_) | Effect::StartFollowUp),
         effect!(Effect::Election(ElectionMsg::StartAgain)),
         effect!(Effect::Election(ElectionMsg::Enter)),

@@ -40,6 +40,7 @@ use crate::app::shell::model::places::{NavigationMsg, Place};
 use crate::app::shell::model::shortcuts::{Key, Shortcut};
 use crate::app::stage::cluster::model::actions::{ClusterAction, Selected};
 use crate::app::stage::election::model::can_show;
+use crate::app::stage::narration::model::differences::differences;
 use crate::app::stage::playback::model::bulk::{Bulk, Scope};
 use crate::app::stage::playback::model::player::{Pace, PlaybackMsg};
 use crate::app::stage::run::model::branch_message::BranchMsg;
@@ -51,6 +52,7 @@ use crate::app::stage::run::model::toolbar::{NodeTool, ToolbarMsg};
 use crate::app::stage::run::model::view_state::{Overlay, ViewMsg, Viewpoint};
 use crate::app::stage::saved_runs::model::current::RunsMsg;
 use crate::app::stage::toolbar::model::election_presets;
+use crate::decision::Refusal;
 use crate::outcome::Outcome;
 use crate::raft::ReplicaId;
 use crate::scenario::{Chapter, Run};
@@ -98,6 +100,7 @@ pub const GROUPS: &[Group] = &[
     Group::new("select", 2, select),
     Group::new("inspector", 40, inspector).essential().of_moves(),
     Group::new("election", 20, election).essential(),
+    Group::new("rule", 60, without_rule),
     Group::new("playback", 5, playback).essential(),
     Group::new("rewind", 6, rewind).essential(),
     Group::new("watch", 40, watch).essential(),
@@ -251,6 +254,19 @@ fn inspector(visitor: &Visitor) -> Vec<Press> {
         offers.extend(card.primary_offer.iter().chain(&card.actions).chain(&card.timer_offer).cloned());
     }
     send_all(offers.into_iter().map(|offer| offer.effect).chain([Effect::View(ViewMsg::Select(None))]))
+}
+
+/// The offer for the latest of the recent refusals, as its card or *Why?* would make it.
+fn without_rule(visitor: &Visitor) -> Vec<Press> {
+    let page = visitor.page();
+    if !is_on_stage(page) {
+        return Vec::new();
+    }
+    let latest_refusal =
+        |session: &Session| (1..=session.position()).rev().take(12).find_map(|position| Refusal::at(session, position));
+    let offer = page.context().rule_offer(latest_refusal).map(|offer| offer.effect);
+    let unrefuted_rule = differences(page.context()).unrefuted_rule.filter(|_| offer.is_none());
+    send_all(offer.into_iter().chain(unrefuted_rule.map(Effect::ShowCounterexample)))
 }
 
 fn election(visitor: &Visitor) -> Vec<Press> {

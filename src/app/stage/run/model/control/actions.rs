@@ -77,7 +77,9 @@ impl RunControl<'_> {
         environment: &mut dyn PageEnvironment,
     ) {
         let Some(session) = self.runs.session() else { return };
-        *self.toolbar = Toolbar::default();
+        // A comparison of options ends here, but the user goes on by hand in a run without a rule.
+        let option_change = self.toolbar.option_change.take().filter(|change| change.results().is_none());
+        *self.toolbar = Toolbar { option_change, ..Toolbar::default() };
 
         let is_lesson = self.lesson_player.course().is_some_and(|course| course.chapter().is_some());
         let has_task = self.lesson_player.has_task();

@@ -90,11 +90,8 @@ impl RunControl<'_> {
         environment: &mut dyn PageEnvironment,
     ) {
         let Some(session) = self.runs.session_mut() else { return };
-        if let Some(position) = fork_position {
-            session.seek(position);
-        }
         let (previous_branch, end_position) = (session.branch(), continuation.position());
-        if let Err(error) = session.graft(continuation, name) {
+        if let Err(error) = session.graft(fork_position, continuation, name) {
             *self.notice = Some(Notice::Cannot(error));
             return;
         }

@@ -69,6 +69,7 @@ test("the keyboard alone elects a node, and the focus returns to the picture", a
   const page = await visit(t, "", LAPTOP);
   await button(page, "Force timeout").press("Enter");
   await page.keyboard.press("4");
+  await page.keyboard.press("Enter");
   await page.locator(".message").first().press("Enter");
   const first = await title(page);
   await page.keyboard.press("ArrowDown");

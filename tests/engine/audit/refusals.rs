@@ -5,7 +5,7 @@
 use super::report::Report;
 use super::{runs, staging};
 use crate::seeds::seeds;
-use raftwerk::internal::decision::{Decision, Refusal, run_without};
+use raftwerk::internal::decision::{Decision, Outcome, Refusal, run_without};
 use raftwerk::raft::{ProtocolSettings, Rule};
 use raftwerk::scenario::Run;
 use raftwerk::session::Session;
@@ -33,10 +33,14 @@ fn decisions(run: &Run) -> Vec<String> {
     while session.position() < run.position.min(EVENTS_MAX)
         && let (true, decision) = Decision::step(&mut session)
     {
+        // Counting a replica decides nothing yet.
+        let decision = decision.filter(|decision| decision.outcome != Outcome::AwaitReplicas);
         let follow_up = decision.as_ref().and_then(|decision| decision.follow_up(session.sim()));
         let outcomes = [decision, follow_up].map(|it| it.map(|decision| (decision.node, decision.outcome)));
         let logs: Vec<_> = session.sim().ids().map(|id| session.sim().log(id).map(|log| log.last())).collect();
-        decisions.push(format!("{outcomes:?} {logs:?}"));
+        let commits: Vec<_> =
+            session.sim().ids().map(|id| session.sim().status(id)?.committed.filter(|&end| end > 0)).collect();
+        decisions.push(format!("{outcomes:?} {logs:?} {commits:?}"));
     }
     decisions
 }
@@ -60,12 +64,19 @@ fn audit(run: &Run, report: &mut Report) {
             report.reach(rule.name(), detail);
             let opening = run_without(&session, rule, last_offer.position).map(|trial| trial.position());
             if opening.is_none() || opening != first_difference {
-                report.fault(&session, "the trial opens elsewhere".to_owned(), || format!("{opening:?} {}", detail()));
+                report.fault(&session, format!("the trial opens elsewhere: {rule:?}"), || {
+                    format!("{opening:?} {}", detail())
+                });
             }
+        }
+        // A KRaft leader that need not wait for its own epoch can commit in an event that showed no decision.
+        let is_unseen = difference.as_ref().is_some_and(|(_, standard)| standard.starts_with("[None, None]"));
+        if rule == Rule::OwnEpoch && is_unseen && first_offer.is_none_or(|offer| Some(offer) > first_difference) {
+            continue;
         }
         // A forgotten vote can also change other decisions than a refusal, such as that to repeat a vote.
         if first_offer != first_difference && (rule != Rule::VoteOnDisk || first_offer.is_some()) {
-            report.fault(&session, "an offer is missing or in vain".to_owned(), detail);
+            report.fault(&session, format!("an offer is missing or in vain: {rule:?}"), detail);
         }
     }
 }

@@ -23,10 +23,10 @@ pub struct Refusal {
     pub rule: Rule,
 }
 
-/// What the last event has decided: its answers, and every node's role, term, log and commit index.
+/// What the last event has decided: its refusals and votes, and every node's role, term, log and commit index.
 fn result(sim: &Sim) -> impl PartialEq + use<> {
-    let answers = sim.last_step().iter().filter_map(|event| match event.kind {
-        TraceEventKind::Sent { to, summary, .. } => Some((to, summary.verdict == Verdict::Refused)),
+    let refusals = sim.last_step().iter().filter_map(|event| match event.kind {
+        TraceEventKind::Sent { to, summary, .. } if summary.verdict == Verdict::Refused => Some(to),
         _ => None,
     });
     // On a slow disk, a vote is sent in a later event.
@@ -35,7 +35,7 @@ fn result(sim: &Sim) -> impl PartialEq + use<> {
         let status = replica.status();
         (status.role, status.epoch, status.committed.unwrap_or(0), replica.log().last())
     });
-    (Vec::from_iter(answers), Vec::from_iter(votes), Vec::from_iter(nodes))
+    (Vec::from_iter(refusals), Vec::from_iter(votes), Vec::from_iter(nodes))
 }
 
 /// Whether a node has restarted since it entered its term.

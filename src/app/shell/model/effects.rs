@@ -7,7 +7,7 @@ use super::worker::jobs;
 use crate::app::common::model::environment::PageEnvironment;
 use crate::app::common::model::fields::Fields;
 use crate::app::common::model::preferences::Preference;
-use crate::app::stage::election;
+use crate::app::stage::election::model::meaning;
 use crate::app::stage::playback::model::next_task::TaskGoal;
 use crate::app::stage::playback::model::player::PlaybackMsg;
 use crate::app::stage::playback::model::round::Round;
@@ -38,7 +38,7 @@ impl Page {
     /// Applies one effect. In an [election by hand](crate::app::stage::election), some effects mean another.
     pub(super) fn apply(&mut self, effect: Effect, environment: &mut dyn PageEnvironment) {
         let effect = match self.session().and(self.runs.election()) {
-            Some(session) => election::model::meaning(effect, session, self.toolbar.tool()),
+            Some(session) => meaning(effect, session, self.toolbar.tool()),
             None => Some(effect),
         };
         let Some(effect) = effect else { return };

@@ -1,5 +1,6 @@
 //! Which runs an [election by hand](crate::app::stage::election) can show, its buttons, and what a press means there.
 
+use super::view::text::awaits_heartbeats;
 use crate::app::stage::cluster::model::actions::{ClusterAction, Selected};
 use crate::app::stage::playback::model::player::PlaybackMsg;
 use crate::app::stage::run::model::branch_message::BranchMsg;
@@ -12,13 +13,10 @@ use crate::app::stage::run::model::view_state::ViewMsg;
 use crate::decision::Refusal;
 use crate::label;
 use crate::raft::{Family, Traffic, Verdict};
-use crate::report::narration::winner::standing_win;
 use crate::scenario::Run;
 use crate::session::{Session, Undoing};
 use crate::sim::{Command, Extensions, FlightName, Sim};
 
-/// The numbers of nodes with which a new election can begin.
-pub const SIZES: [u8; 3] = [3, 5, 7];
 const NODES_MAX: u8 = 7;
 /// A longer run opens in the sandbox, which shows the progress of its replay.
 const POSITION_MAX: u64 = 200_000;
@@ -62,17 +60,6 @@ fn next_message(sim: &Sim) -> Option<FlightName> {
         (sim.replica(key.to).is_none(), rank, key.to)
     })?;
     Some((key.from, key.to, key.number, key.is_copy))
-}
-
-/// Whether a node has just won without harm, and its first heartbeats are still on their way.
-pub fn awaits_heartbeats(session: &Session) -> bool {
-    let is_safe = session.sim().violations().is_empty();
-    standing_win(session).filter(|_| is_safe).is_some_and(|(winner, _)| {
-        session
-            .sim()
-            .flights()
-            .any(|(key, flight)| key.from == winner && flight.message.summary().traffic() != Traffic::Votes)
-    })
 }
 
 /// *Try without this rule*, while a node's refusal is on screen.

@@ -1,7 +1,7 @@
 //! The text beside an [election by hand](crate::app::stage::election), and its playback buttons.
 
-use super::model::{awaits_heartbeats, rule_offer};
-use super::view::text::{ElectionText, election_text};
+use super::model::rule_offer;
+use super::view::text::{ElectionText, awaits_heartbeats, election_text};
 use crate::app::common::ui::button::{Button, ButtonKind};
 use crate::app::common::ui::controls::click_handler;
 use crate::app::stage::narration::model::differences::differences;

@@ -37,6 +37,8 @@ pub struct ToolbarContent {
     pub buttons: Vec<ToolButton>,
     /// How to choose a target, or why an action was refused.
     pub hint: Option<String>,
+    /// Whether the run can continue as an [election by hand](crate::app::stage::election).
+    pub offers_election: bool,
 }
 
 fn partition_button() -> ToolButton {

@@ -72,7 +72,11 @@ impl Source for ElectionSource<'_> {
     }
 
     fn toolbar_content(&self) -> ToolbarContent {
-        ToolbarContent { buttons: election_buttons(self.session), hint: self.run_source.context.toolbar_hint() }
+        ToolbarContent {
+            buttons: election_buttons(self.session),
+            hint: self.run_source.context.toolbar_hint(),
+            offers_election: false,
+        }
     }
 
     fn controls(&self) -> Controls {

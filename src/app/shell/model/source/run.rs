@@ -21,6 +21,7 @@ use crate::app::stage::cluster::view::request_receipt::RequestReceipt;
 use crate::app::stage::cluster::view::requests::{show_last_request, shown_receipt};
 use crate::app::stage::cluster::view::scene::{Scene, scene};
 use crate::app::stage::cluster::view::walls::{clear_old_crosses, finish_lost_arrows, keep_recent_drops};
+use crate::app::stage::election::model::can_show;
 use crate::app::stage::narration::model::caption::{Caption, caption};
 use crate::app::stage::narration::model::differences::{Differences, differences, side_headlines};
 use crate::app::stage::narration::model::{idle_time, narrate};
@@ -270,7 +271,11 @@ impl Source for RunSource<'_> {
         let Some(session) = self.context.session.filter(|_| self.context.offers_actions()) else {
             return ToolbarContent::default();
         };
-        ToolbarContent { buttons: buttons(self.context, session.sim()), hint: self.context.toolbar_hint() }
+        ToolbarContent {
+            buttons: buttons(self.context, session.sim()),
+            hint: self.context.toolbar_hint(),
+            offers_election: can_show(&session.run()),
+        }
     }
 
     fn controls(&self) -> Controls {

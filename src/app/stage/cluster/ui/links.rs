@@ -17,7 +17,7 @@ use yew::prelude::*;
 /// In node radii.
 const FETCH_MARK_RADIUS: f64 = 0.24;
 /// The arrowhead with which the only blocked direction of a link runs into its wall, in node radii.
-const BLOCKED_HEAD_SIZE: f64 = 0.6;
+const BLOCKED_HEAD_SIZE: f64 = 0.36;
 
 fn line(from: Point, to: Point) -> String {
     format!("M{}L{}", point(from), point(to))

@@ -1,14 +1,14 @@
 //! The text of an [election by hand](crate::app::stage::election): the headline and the line of the
 //! [narration](crate::report::narration), and an instruction.
 
-use crate::app::stage::election::model::awaits_heartbeats;
 use crate::cause::Topic;
 use crate::explain::{Contenders, reach};
 use crate::label;
-use crate::raft::ReplicaSet;
+use crate::raft::{ReplicaSet, Traffic};
 use crate::report::narration::headline::headline;
 use crate::report::narration::line::{Viewing, line};
 use crate::report::narration::summary::Narration;
+use crate::report::narration::winner::standing_win;
 use crate::report::wording;
 use crate::session::Session;
 
@@ -19,6 +19,17 @@ pub struct ElectionText {
     pub explanation: String,
     /// What the user can do next.
     pub instruction: String,
+}
+
+/// Whether a node has just won without harm, and its first heartbeats are still on their way.
+pub fn awaits_heartbeats(session: &Session) -> bool {
+    let is_safe = session.sim().violations().is_empty();
+    standing_win(session).filter(|_| is_safe).is_some_and(|(winner, _)| {
+        session
+            .sim()
+            .flights()
+            .any(|(key, flight)| key.from == winner && flight.message.summary().traffic() != Traffic::Votes)
+    })
 }
 
 /// What to do about a headline with this topic.

@@ -1,10 +1,6 @@
-//! *Try without this rule*: where the page offers it, and the run that it leads to.
+//! The run to which *Try without this rule* leads.
 
-use super::context::RunContext;
-use super::effect::Effect;
-use super::offer::Offer;
 use crate::decision::{Refusal, run_without};
-use crate::label;
 use crate::raft::Rule;
 use crate::session::Session;
 
@@ -35,16 +31,5 @@ impl RuleTrial {
     /// Whether the new run is at the event that goes differently. The user may have gone back and chosen another.
     pub fn is_at_difference(&self, session: &Session) -> bool {
         (session.position(), session.sim().short_digest()) == (self.position, self.digest)
-    }
-}
-
-impl RunContext<'_> {
-    /// The button for the refusal that `find` gives. Only the user's own, paused run has it, once no question is open.
-    pub(crate) fn rule_offer(&self, find: impl FnOnce(&Session) -> Option<Refusal>) -> Option<Offer> {
-        let is_offered =
-            self.is_sandbox() && !self.is_moving && !self.hides_predictions() && self.compared_run.is_none();
-        let session = self.session.filter(|_| is_offered)?;
-        let refusal = find(session).filter(|refusal| refusal.position <= session.position())?;
-        Some(Offer::new(label!("trial-offer"), Effect::TryWithoutRule(refusal)))
     }
 }

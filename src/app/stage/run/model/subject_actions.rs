@@ -10,10 +10,12 @@ use crate::app::stage::cluster::view::requests::unused_value;
 use crate::app::stage::cluster::view::scene::next_value;
 use crate::app::stage::run::model::context::RunContext;
 use crate::app::stage::run::model::effect::Effect;
+use crate::decision::Refusal;
 use crate::explain::is_running;
 use crate::label;
 use crate::lesson::challenge::Tool;
 use crate::raft::ReplicaId;
+use crate::session::Session;
 use crate::sim::{Command, Sim, client_number};
 
 /// The kinds of action that the *Disks* panel offers.
@@ -54,6 +56,15 @@ impl RunContext<'_> {
     /// Whether an open challenge, if there is one, allows all of these commands.
     pub(crate) fn allows(&self, commands: &[Command]) -> bool {
         self.challenge_attempt().is_none_or(|attempt| commands.iter().all(|&command| attempt.challenge.allows(command)))
+    }
+
+    /// The button for the refusal that `find` gives. Only the user's own, paused run has it, once no question is open.
+    pub(crate) fn rule_offer(&self, find: impl FnOnce(&Session) -> Option<Refusal>) -> Option<Offer> {
+        let is_offered =
+            self.is_sandbox() && !self.is_moving && !self.hides_predictions() && self.compared_run.is_none();
+        let session = self.session.filter(|_| is_offered)?;
+        let refusal = find(session).filter(|refusal| refusal.position <= session.position())?;
+        Some(Offer::new(label!("trial-offer"), Effect::TryWithoutRule(refusal)))
     }
 
     /// The commands of an action. `client` is the one that reads or writes.

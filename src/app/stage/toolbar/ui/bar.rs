@@ -6,7 +6,6 @@ use super::setup::{SwitchOption, fold_class, setup_menu};
 use crate::app::common::ui::browser;
 use crate::app::common::ui::button::Button;
 use crate::app::common::ui::controls::{click_handler, segmented_control};
-use crate::app::stage::election;
 use crate::app::stage::run::model::context::RunContext;
 use crate::app::stage::run::model::controls::Controls;
 use crate::app::stage::run::model::effect::{Effect, ElectionMsg};
@@ -17,6 +16,8 @@ use crate::label;
 use crate::raft::Family;
 use crate::report::wording::language;
 use yew::prelude::*;
+
+const ELECTION_SIZES: [u8; 3] = [3, 5, 7];
 
 fn action_buttons(run: RunContext<'_>, buttons: &[ToolButton], on_effect: &Callback<Effect>) -> Html {
     let render_button = |ToolButton { name, text, effect, fold }| {
@@ -76,12 +77,12 @@ fn size_options(run: RunContext<'_>, on_effect: &Callback<Effect>) -> Vec<Switch
         let begin = on_effect.reform(move |()| Effect::Election(ElectionMsg::Begin(count)));
         (label!("election-size", count), is_selected, begin)
     };
-    election::model::SIZES.map(option).into()
+    ELECTION_SIZES.map(option).into()
 }
 
 pub fn toolbar(
     run: RunContext<'_>,
-    ToolbarContent { buttons, hint }: ToolbarContent,
+    ToolbarContent { buttons, hint, offers_election }: ToolbarContent,
     controls: Controls,
     on_effect: &Callback<Effect>,
     on_protocol: &Callback<Family>,
@@ -114,7 +115,7 @@ pub fn toolbar(
             if has_actions {
                 { action_buttons(run, &buttons, on_effect) }
                 if run.challenge_attempt().is_none() {
-                    { setup_menu(run, controls, &buttons, &switches, on_effect) }
+                    { setup_menu(run, controls, offers_election, &buttons, &switches, on_effect) }
                 }
                 <Hint
                     text={hint}

@@ -5,7 +5,6 @@ use crate::app::common::ui::button::{Button, ButtonKind};
 use crate::app::common::ui::controls::click_handler;
 use crate::app::common::ui::dropdown::{Dropdown, checkbox_item, menu_item, radio_item};
 use crate::app::common::view::options::RunOption;
-use crate::app::stage::election;
 use crate::app::stage::run::model::branch_message::BranchMsg;
 use crate::app::stage::run::model::comparison::ComparisonTarget;
 use crate::app::stage::run::model::context::RunContext;
@@ -68,6 +67,7 @@ pub const fn fold_class(fold: Fold) -> &'static str {
 pub fn setup_menu(
     run: RunContext<'_>,
     controls: Controls,
+    offers_election: bool,
     buttons: &[ToolButton],
     switches: &[Switch],
     on_effect: &Callback<Effect>,
@@ -111,7 +111,7 @@ pub fn setup_menu(
                 <hr class="folded" />
                 { option_items(run, on_effect) }
                 { panel_items(on_effect) }
-                if run.session.is_some_and(|session| election::model::can_show(&session.run())) {
+                if offers_election {
                     <hr />
                     { menu_item(label!("election-enter"), click_handler(Effect::Election(ElectionMsg::Enter), on_effect)) }
                 }

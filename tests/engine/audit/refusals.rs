@@ -69,8 +69,8 @@ fn audit(run: &Run, report: &mut Report) {
                 });
             }
         }
-        // A KRaft leader that need not wait for its own epoch can commit in an event that showed no decision.
-        let is_unseen = difference.as_ref().is_some_and(|(_, standard)| standard.starts_with("[None, None]"));
+        // A KRaft leader that need not wait for its own epoch reports its high watermark earlier, outside any refusal.
+        let is_unseen = difference.as_ref().is_some_and(|(_, standard)| !standard.contains("RefuseCommit"));
         if rule == Rule::OwnEpoch && is_unseen && first_offer.is_none_or(|offer| Some(offer) > first_difference) {
             continue;
         }

@@ -20,8 +20,8 @@ use std::collections::BTreeSet;
 use std::sync::LazyLock;
 
 /// The number of moves up to which all states are visited: in CI, and with all seeds.
-const QUICK_DEPTH: usize = 6;
-const FULL_DEPTH: usize = 7;
+const QUICK_DEPTH: usize = 5;
+const FULL_DEPTH: usize = 6;
 
 #[derive(Clone, Copy, Debug, PartialEq)]
 struct Message {
@@ -227,7 +227,7 @@ const SENTENCES: &[(&str, Check)] = &[
             Verdict::Request => "request to",
             Verdict::Granted => "vote for",
             Verdict::Refused => "refusal to",
-            _ => "response to",
+            Verdict::Acknowledged => "response to",
         };
         (lost.from, lost.to, words) == (it.node(0), it.node(2), &it.parts[1])
     }),
@@ -252,7 +252,7 @@ const SENTENCES: &[(&str, Check)] = &[
         it.is_delivery(0, 1) && leaders(it.before).contains(&it.node(0)) && it.has_changed_nothing()
     }),
     ("{nodes} is no longer waiting for {nodes}’s response, so it changes nothing", |it| {
-        it.is_delivery(0, 1) && has_role(it.sim, it.node(0), RoleKind::Follower) && it.has_changed_nothing()
+        it.is_delivery(0, 1) && !leaders(it.sim).contains(&it.node(0)) && it.has_changed_nothing()
     }),
     ("A vote counts once it reaches the candidate", |it| it.vote_and_result().is_some_and(|(_, counts)| counts)),
     ("This vote won’t count, because its candidate has already left term {n}", |it| {

@@ -145,11 +145,10 @@ impl Term<'_> {
             return false;
         };
         self.campaigns.len() > 1
-            && self.campaigns.iter().any(|campaign| {
-                [&campaign.states[0], campaign.last_state()]
-                    .into_iter()
-                    .any(|moment| wins_without_rivals(start, moment, campaign.node))
-            })
+            && self
+                .campaigns
+                .iter()
+                .any(|campaign| campaign.states.iter().any(|moment| wins_without_rivals(start, moment, campaign.node)))
     }
 
     fn are_all_defeated_by(&self, reasons: &[&str], report: &mut Report) -> bool {
@@ -352,6 +351,9 @@ fn the_reasons_for_defeats_and_vacant_terms_hold_in_experiments() {
     for run in seeds(100).map(staging::pressed_at_random).chain(seeds(60).map(runs::contested)) {
         audit_leader(&Session::from_run(run).expect("the run opens"), &mut report);
     }
+    for lecture in [with_undecided_term(), with_two_outdated_candidates()] {
+        audit_leader(&lecture.session, &mut report);
+    }
     report.finish(STATEMENTS.iter().map(|&(text, _)| text.to_owned()));
 }
 
@@ -380,12 +382,25 @@ fn a_candidate_that_crashes_is_not_said_to_lack_time() {
     assert!(account.contains("Nobody wins term 2, because node 2 crashes before it has enough votes"), "{account}");
 }
 
-#[test]
-fn a_term_whose_votes_are_still_in_flight_is_not_lost() {
+/// Node 2 has won term 2, while the votes that would elect node 1 in term 1 are in flight.
+fn with_undecided_term() -> Lecture {
     let mut lecture = Lecture::new(Run::newcomer(), Pace::Button);
     lecture.time_out(1).deliver_from(1, 2).deliver_from(1, 3).time_out(2);
     lecture.deliver_from(2, 3).deliver_from(2, 4).deliver_from(3, 2).deliver_from(4, 2);
-    let account = audited_account(&lecture);
+    lecture
+}
+
+/// Nodes 4 and 5 have missed a write and both lose term 2. Node 2 then wins.
+fn with_two_outdated_candidates() -> Lecture {
+    let mut lecture = led_cluster(Family::Classic, 5, 1);
+    lecture.crash(4).crash(5).write(2).deliver_all().restart(4).restart(5);
+    lecture.time_out(4).time_out(5).deliver_all().time_out(2).deliver_all();
+    lecture
+}
+
+#[test]
+fn a_term_whose_votes_are_still_in_flight_is_not_lost() {
+    let account = audited_account(&with_undecided_term());
     assert!(account.contains("Nobody has won term 1 yet"), "{account}");
 }
 

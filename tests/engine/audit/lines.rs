@@ -135,7 +135,7 @@ pub fn audit(session: &Session, report: &mut Report) {
             }
         }
         None => {
-            report.fault(session, format!("an unknown line: {}", text.replace(char::is_numeric, "")), || text.clone())
+            report.fault(session, format!("an unknown line: {}", text.replace(char::is_numeric, "")), || text.clone());
         }
     }
 }

@@ -4,8 +4,8 @@
 //! proven, because later events hide it: after a partition has healed, its votes are merely missing.
 
 use super::candidate_status::{CandidateStatus, candidate_status, wins_by_delivery};
-use crate::explain::{Campaign, is_split_vote};
-use crate::raft::{ReplicaId, ReplicaSet, RoleCause, RoleKind};
+use crate::explain::{Campaign, is_split_vote, reach};
+use crate::raft::{Family, ReplicaId, ReplicaSet, RoleCause, RoleKind};
 use crate::session::Session;
 use crate::sim::{Command, Mark, MarkKind, TraceEvent, TraceEventKind, command_of, notes_of};
 use std::ops::RangeInclusive;
@@ -58,6 +58,8 @@ struct Record {
     has_ended: bool,
     defeat: Option<CandidateStatus>,
     is_in_split_vote: bool,
+    /// Whether it began while the voters ignored vote requests, because they still had a leader.
+    is_ignored_at_first: bool,
     /// Whether the messages in flight at its last position elect it.
     could_win: bool,
     /// What ended it, if that was its crash or its timeout.
@@ -83,6 +85,7 @@ impl Record {
             has_ended: end.is_some(),
             defeat: None,
             is_in_split_vote: false,
+            is_ignored_at_first: false,
             could_win: false,
             interruption: None,
         })
@@ -108,6 +111,12 @@ impl Record {
         let is_eventful = is_boundary || command_of(trace).is_some() || notes_of(trace).next().is_some();
         if !is_eventful {
             return;
+        }
+        if position == *self.positions.start() {
+            let (sim, protocol) = (session.sim(), &session.base().protocol);
+            self.is_ignored_at_first = protocol.family() == Family::Classic
+                && protocol.has_check_quorum()
+                && sim.leader().is_some_and(|(leader, _)| sim.voters().is_majority(reach(sim, leader, sim.voters())));
         }
         let status = candidate_status(session, self.node);
         // A repair can undo a defeat.
@@ -163,6 +172,8 @@ fn vacancy(records: &[&Record]) -> Vacancy {
         [] => Vacancy::NoCandidate,
         _ if records.iter().any(|record| !record.has_ended && record.defeat.is_none()) => Vacancy::Undecided,
         _ if let Some(record) = records.iter().rfind(|record| record.could_win) => lost_by(record),
+        // A lone candidate would have been ignored too.
+        [first, _, ..] if first.is_ignored_at_first => Vacancy::Unexplained,
         _ if records.iter().any(|record| record.is_in_split_vote) => Vacancy::SplitVote,
         [only] => lost_by(only),
         _ if are_all(|status| matches!(status, CandidateStatus::CutOff(_))) => Vacancy::AllCutOff,

@@ -70,7 +70,7 @@ const PICTURES = {
   "why": [manualPage("guides/why.md").link("this run"), (page) => until(page, "the cause", () => button(page, /^Replay without/).isVisible()), {
     height: 520, clip: { x: 484, y: 110, width: 856, height: 334 },
   }],
-  "election": ["?election", clicking(2, 4, [2, 1], [1, 2], [4, 1]), { clip: { x: 500, y: 56, width: 810, height: 594 } }],
+  "election": ["?election", clicking(2, 4, [2, 1], [1, 2], [4, 1]), { clip: { x: 500, y: 100, width: 810, height: 490 } }],
   "tasks": [manualPage("tutorials/tasks.md").link("three KRaft nodes"), clicking("Force timeout", 1), {
     clip: { x: 346, y: 100, width: 1010, height: 494 },
   }],

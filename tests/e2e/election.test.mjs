@@ -205,3 +205,18 @@ test("two taps that occur close together are one timeout, however late the secon
   }
   assert.equal(await position(page), 1);
 });
+
+test("a run without a rule keeps its notice in an embed, and each card in the sandbox opens at its top", async (t) => {
+  const { page, pointer } = await contest(t, DEVICES.laptop, [2, 4]);
+  await deliver(page, pointer, [2, 1], [4, 1]);
+  await pointer.select(button(page, "Try without this rule"));
+  const embed = await visit(t, `?election&embed#${await moment(page)}`, DEVICES.laptop);
+  await embed.getByText("not Raft: 1 rule disabled").first().waitFor();
+
+  await pointer.select(button(page, "Open in sandbox"), node(page, 1), page.locator(".inspector .more"));
+  const card = page.locator(".inspector.selected");
+  assert.ok(await card.evaluate((it) => { it.scrollTop = it.scrollHeight; return it.scrollTop > 0; }));
+  await pointer.select(button(card, "To node 3"));
+  await button(card, "Block one way").waitFor();
+  assert.equal(await card.evaluate((it) => it.scrollTop), 0);
+});
